@@ -40,7 +40,7 @@
     <eclipse-collections.version>13.0.0</eclipse-collections.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <javalin.version>7.3.0</javalin.version>
     <jimfs.version>1.3.2</jimfs.version>
     <!-- The newest patch of the minor version that Javalin uses. -->
@@ -61,7 +61,6 @@
     <playwright.version>1.66.1</playwright.version>
     <protobuf.version>4.37.1</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- 2.5, which Jackson brings, damages a surrogate pair at the end of its buffer. -->
     <snakeyaml.version>2.7</snakeyaml.version>
     <snappy.version>1.1.10.13</snappy.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -97,7 +96,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>
@@ -114,20 +113,22 @@
         <version>${nimbus.version}</version>
       </dependency>
       <dependency>
-        <!--
-          Version 2.0.8, the newest for Jackson 2, changes what stored schemas report. It shifts the placeholders in a schema's own
-          "message" by one, so that "at most {1}" is no longer filled in, and it lists other violations for "dependencies" and "minContains".
-        -->
+        <!-- Even patch releases change verdicts. StableKeywords and StableFormats keep those of stored schemas. -->
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
-        <version>1.5.9</version>
+        <version>3.0.9</version>
         <exclusions>
           <!-- Schemas are JSON here. -->
           <exclusion>
-            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <groupId>tools.jackson.dataformat</groupId>
             <artifactId>jackson-dataformat-yaml</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.ethlo.time</groupId>
+        <artifactId>itu</artifactId>
+        <version>1.17.0</version>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>

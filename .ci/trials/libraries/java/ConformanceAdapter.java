@@ -1,7 +1,3 @@
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.AppClient;
 import dev.parley.client.ClientSettings;
 import dev.parley.client.ClusterConfig;
@@ -34,6 +30,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Lets the conformance suite drive the Java client. ../README.md describes the protocol. */
 public final class ConformanceAdapter {
@@ -92,7 +92,7 @@ public final class ConformanceAdapter {
     }
 
     private ObjectNode reply(JsonNode request) {
-        ObjectNode reply = JSON.createObjectNode().put("id", request.path("id").asLong()).put("ok", true);
+        ObjectNode reply = JSON.createObjectNode().put("id", request.path("id").asLong(0)).put("ok", true);
         try {
             handle(request, reply);
         } catch (RuntimeException failure) {
@@ -104,11 +104,11 @@ public final class ConformanceAdapter {
     }
 
     private void handle(JsonNode request, ObjectNode reply) {
-        String key = request.path("key").asText();
-        switch (request.path("op").asText()) {
+        String key = request.path("key").asString("");
+        switch (request.path("op").asString("")) {
             case "bind" -> reply.set("values", bind(request).flat());
             case "current" -> reply.set("values", binding.get().flat());
-            case "health" -> healthy = request.path("healthy").asBoolean();
+            case "health" -> healthy = request.path("healthy").asBoolean(false);
             case "close" -> binding.close();
             case "get" -> keys.get(key).ifPresentOrElse(
                     entry -> reply.put("value", entry.value().text()).put("revision", entry.revision()), () -> reply.putNull("value"));
@@ -116,34 +116,34 @@ public final class ConformanceAdapter {
             case "delete" -> keys.delete(key);
             case "list" -> {
                 ArrayNode items = reply.putArray("items");
-                keys.stream(Keys.withPrefix(request.path("prefix").asText()))
+                keys.stream(Keys.withPrefix(request.path("prefix").asString("")))
                         .forEach(entry -> items.addObject().put("key", entry.key()).put("value", entry.value().text()));
             }
-            case "watch" -> watch(Keys.withPrefix(request.path("prefix").asText()));
+            case "watch" -> watch(Keys.withPrefix(request.path("prefix").asString("")));
             case "lock" -> reply.put("token", lock(request).token());
-            case "unlock" -> locks.remove(request.path("name").asText()).close();
+            case "unlock" -> locks.remove(request.path("name").asString("")).close();
             case "typed" -> {
                 try (ConfigBinding<Typed> typed = app(parley, request).bind("", Typed.class)) {
                     reply.put("max_size", typed.get().db().maxSize());
                 }
             }
             case "set-cluster-wide" -> reply.setAll(JSON.<ObjectNode>valueToTree(setClusterWide(request)));
-            case "get-config" -> parley.config().get(request.path("path").asText(), JsonNode.class).ifPresentOrElse(
+            case "get-config" -> parley.config().get(request.path("path").asString(""), JsonNode.class).ifPresentOrElse(
                     stored -> reply.put("revision", stored.revision()).set("value", stored.value()),
                     () -> reply.put("revision", 0).putNull("value"));
-            case "stop" -> running.remove(request.path("what").asText()).close();
-            default -> running.put(request.path("op").asText(), start(request));
+            case "stop" -> running.remove(request.path("what").asString("")).close();
+            default -> running.put(request.path("op").asString(""), start(request));
         }
     }
 
     private Registration start(JsonNode request) {
-        String name = request.path("name").asText();
-        String service = request.path("service").asText();
-        String style = request.path("style").asText();
-        return switch (request.path("op").asText()) {
+        String name = request.path("name").asString("");
+        String service = request.path("service").asString("");
+        String style = request.path("style").asString("");
+        return switch (request.path("op").asString("")) {
             case "singleton" -> withTtl(request).singleton(name, term -> serve(term, style));
             case "once-per" -> withTtl(request).oncePer(name, seconds(request, "period"), (start, term) -> runJob(start, style));
-            case "register" -> withTtl(request).register(service, request.path("address").asText());
+            case "register" -> withTtl(request).register(service, request.path("address").asString(""));
             case "instances" -> parley.instances(service, addresses -> OUT.println(event("instances").putPOJO("addresses", addresses)));
             default -> throw new IllegalArgumentException("unknown operation in " + request);
         };
@@ -173,9 +173,9 @@ public final class ConformanceAdapter {
     }
 
     private ClusterConfig.Commit setClusterWide(JsonNode request) {
-        ClusterConfig config = request.path("wait_for_all").asBoolean() ? parley.config().waitingForAll() : parley.config();
+        ClusterConfig config = request.path("wait_for_all").asBoolean(false) ? parley.config().waitingForAll() : parley.config();
         if (request.has("if_revision")) {
-            config = config.ifRevision(request.path("if_revision").asLong());
+            config = config.ifRevision(request.path("if_revision").asLong(0));
         }
         config = fence(request).map(config::fencedBy).orElse(config);
         Map<String, JsonNode> values = new HashMap<>();
@@ -191,17 +191,17 @@ public final class ConformanceAdapter {
 
     private Optional<HeldLock> fence(JsonNode request) {
         if (request.has("term")) {
-            return Optional.of(terms.get(request.path("term").asLong()));
+            return Optional.of(terms.get(request.path("term").asLong(0)));
         }
-        return request.has("lock") ? Optional.of(locks.get(request.path("lock").asText())) : Optional.empty();
+        return request.has("lock") ? Optional.of(locks.get(request.path("lock").asString(""))) : Optional.empty();
     }
 
     private static AppClient app(ParleyClient client, JsonNode request) {
-        return client.app(request.path("application").asText(), JSON.convertValue(request.path("profiles"), String[].class));
+        return client.app(request.path("application").asString(""), JSON.convertValue(request.path("profiles"), String[].class));
     }
 
     private Settings bind(JsonNode request) {
-        ClientSettings chosen = request.has("cache") ? settings.withCache(Path.of(request.path("cache").asText())) : settings;
+        ClientSettings chosen = request.has("cache") ? settings.withCache(Path.of(request.path("cache").asString(""))) : settings;
         if (request.has("timeout")) {
             chosen = chosen.withTimeout(seconds(request, "timeout"));
         }
@@ -228,11 +228,11 @@ public final class ConformanceAdapter {
 
     private long put(String key, JsonNode request) {
         KeyClient writer = fence(request).map(keys::fencedBy).orElse(keys);
-        Value value = Value.of(request.path("value").asText());
+        Value value = Value.of(request.path("value").asString(""));
         if (!request.has("if_revision")) {
             return writer.put(key, value);
         }
-        ConditionalWrite write = writer.putIf(key, request.path("if_revision").asLong(), value);
+        ConditionalWrite write = writer.putIf(key, request.path("if_revision").asLong(0), value);
         if (write instanceof ConditionalWrite.Done done) {
             return done.revision();
         }
@@ -257,7 +257,7 @@ public final class ConformanceAdapter {
     }
 
     private HeldLock lock(JsonNode request) {
-        String name = request.path("name").asText();
+        String name = request.path("name").asString("");
         HeldLock lock = withTtl(request)
                 .lock(name, seconds(request, "wait"))
                 .orElseThrow(() -> new IllegalStateException("another client holds " + name));

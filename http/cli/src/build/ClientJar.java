@@ -43,8 +43,8 @@ final class ClientJar {
     private static final List<String> WHOLE = List.of(
             "picocli/",
             "com/fasterxml/jackson/annotation/",
-            "com/fasterxml/jackson/core/",
-            "com/fasterxml/jackson/databind/");
+            "tools/jackson/core/",
+            "tools/jackson/databind/");
 
     /** Of these, only the reachable classes are copied. */
     private static final List<String> IN_PART = List.of(

@@ -11,7 +11,7 @@ types:
   text: {type: string}
   integer: {type: integer, format: int64}
   boolean: {type: boolean}
-  null: {type: "null"}
+  "null": {type: "null"}
   json: {}
   bytes: {type: string, format: binary}
   duration: {type: string, pattern: "^[0-9]+(ms|s|m|h|d)$"}

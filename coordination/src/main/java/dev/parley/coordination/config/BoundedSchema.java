@@ -1,45 +1,62 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.DefaultJsonMetaSchemaFactory;
-import com.networknt.schema.JsonMetaSchema;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.PathType;
-import com.networknt.schema.SchemaId;
+import com.networknt.schema.Error;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaContext;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.SpecVersionDetector;
-import com.networknt.schema.ValidationMessage;
-import com.networknt.schema.resource.AllowSchemaLoader;
-import com.networknt.schema.serialization.JsonMapperFactory;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.Specification;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.dialect.DefaultDialectRegistry;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.dialect.DialectId;
+import com.networknt.schema.path.PathType;
+import com.networknt.schema.regex.RegularExpressionFactory;
+import com.networknt.schema.resource.MetaSchemaIdResolver;
+import com.networknt.schema.resource.SchemaLoader;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.store.data.Bytes;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A JSON Schema whose checks stay within a {@link CheckBudget}. It serves one request or one vote. The library's compiled schemas grow with
- * the values that they check, so sharing them would leak memory and make one client's verdict depend on another's values. Not thread-safe.
+ * A JSON Schema whose checks stay within a {@link CheckBudget}. It serves one request or one vote. Compiling is charged to the check that
+ * needs it, so sharing a schema would make one client's verdict depend on another's values. Not thread-safe.
  */
 final class BoundedSchema {
     /** The tree of a JSON text takes up to this many times the size of the text. */
     static final int TREE_BYTES_PER_BYTE = 20;
 
-    /** How many subschemas and references deep the references of a prefix's schema must have targets. */
-    private static final int RESOLVED_DEPTH_MAX = 40;
+    private static final JsonMapper JSON = JsonMapper.builder(
+                    JsonLimits.factory().build())
+            .configureForJackson2()
+            .build();
+
+    /** Loads the drafts' own schemas from the library's jar, and nothing else. */
+    private static final SchemaLoader DRAFTS_ONLY = SchemaLoader.builder()
+            .allow(iri -> Objects.requireNonNullElse(
+                            MetaSchemaIdResolver.getInstance().resolve(iri), iri)
+                    .toString()
+                    .startsWith("classpath:draft"))
+            .build();
 
     private final Bytes text;
     private final CheckBudget budget;
     private final LazyKeywords keywords;
-    private final JsonSchemaFactory factory;
-    private @Nullable JsonSchema compiled;
+    private @Nullable Schema compiled;
 
     BoundedSchema(Bytes text, CheckPacer pacer) {
         this(text, pacer, false);
@@ -49,16 +66,21 @@ final class BoundedSchema {
         this.text = text;
         budget = new CheckBudget(pacer, (long) TREE_BYTES_PER_BYTE * text.size());
         keywords = new LazyKeywords(budget, compilesAll);
-        factory = JsonSchemaFactory.builder()
-                .defaultMetaSchemaIri(SchemaId.V202012)
-                .metaSchema(keywords.adapt(JsonMetaSchema.getV202012()))
-                .metaSchemaFactory((iri, schemas, config) -> SpecVersionDetector.detectOptionalVersion(iri)
-                        .map(draft -> keywords.adapt(
-                                JsonSchemaFactory.checkVersion(draft).getInstance()))
-                        .orElseGet(
-                                () -> DefaultJsonMetaSchemaFactory.getInstance().getMetaSchema(iri, schemas, config)))
-                .schemaLoaders(loaders ->
-                        loaders.add(new AllowSchemaLoader(iri -> iri.toString().startsWith("classpath:draft"))))
+    }
+
+    private SchemaRegistry registry(RegularExpressionFactory expressions) {
+        Map<String, Dialect> drafts = new HashMap<>();
+        return SchemaRegistry.builder()
+                .defaultDialectId(DialectId.DRAFT_2020_12)
+                .dialectRegistry(new DefaultDialectRegistry(id -> drafts.computeIfAbsent(
+                        id, _ -> Specification.getDialect(id) instanceof Dialect draft ? keywords.adapt(draft) : null)))
+                .schemaLoader(DRAFTS_ONLY)
+                .schemaRegistryConfig(SchemaRegistryConfig.builder()
+                        .regularExpressionFactory(expressions)
+                        .pathType(PathType.LEGACY)
+                        .preloadSchema(false)
+                        .strict("type", false) // see StableKeywords
+                        .build())
                 .build();
     }
 
@@ -71,7 +93,7 @@ final class BoundedSchema {
         try {
             Optional<String> violation = new BoundedSchema(text, pacer).violationOfDraft();
             if (violation.isEmpty()) {
-                new BoundedSchema(text, pacer, true).resolveReferences(followsReferences ? RESOLVED_DEPTH_MAX : 0);
+                new BoundedSchema(text, pacer, true).resolveReferences(followsReferences);
             }
             return violation;
         } catch (UnusableSchema unusable) {
@@ -82,16 +104,17 @@ final class BoundedSchema {
     private Optional<String> violationOfDraft() {
         return budget.run(0, () -> {
             JsonNode json = parse(text);
-            JsonSchema draft = factory.getSchema(SchemaLocation.of(draft(json)));
+            Schema draft = registry(expression -> Pattern.compile(expression).asPredicate()::test)
+                    .getSchema(SchemaLocation.of(draft(json)));
             keywords.compiled(draft);
-            return validate(draft, json, Optional.empty()).stream().findFirst().map(ValidationMessage::getMessage);
+            return validate(draft, json, Optional.empty()).stream().findFirst().map(ViolationMessages::sentence);
         });
     }
 
-    private void resolveReferences(int depthMax) {
+    private void resolveReferences(boolean followsReferences) {
         budget.run(0, () -> {
-            JsonSchema schema = compile(depthMax);
-            keywords.resolveReferences(schema);
+            Schema schema = compile();
+            keywords.resolveReferences(schema, followsReferences);
             return schema;
         });
     }
@@ -107,15 +130,15 @@ final class BoundedSchema {
     <T> List<T> violations(
             long valueBytes,
             Supplier<JsonNode> value,
-            Function<JsonNode, Optional<Predicate<ValidationMessage>>> undecided,
-            Function<ValidationMessage, T> description) {
+            Function<JsonNode, Optional<Predicate<Error>>> undecided,
+            Function<Error, T> description) {
         return budget.run(valueBytes, () -> {
             if (compiled == null) {
-                compiled = compile(0);
+                compiled = compile();
             }
             JsonNode json = value.get();
-            Optional<Predicate<ValidationMessage>> isUndecided = undecided.apply(json);
-            List<ValidationMessage> found = validate(compiled, json, isUndecided);
+            Optional<Predicate<Error>> isUndecided = undecided.apply(json);
+            List<Error> found = validate(compiled, json, isUndecided);
             return isUndecided.map(test -> SealedViolations.decidable(found, test)).orElse(found).stream()
                     .limit(KeptViolations.COUNT_MAX)
                     .map(description)
@@ -123,41 +146,32 @@ final class BoundedSchema {
         });
     }
 
-    /** As the library has it by default, but for the expressions. So {@code nullable} means what it means in OpenAPI. */
-    private JsonSchema compile(int resolvedDepthMax) {
-        JsonSchema schema = factory.getSchema(
-                parse(text),
-                SchemaValidatorsConfig.builder()
-                        .regularExpressionFactory(new BoundedExpressions(budget, keywords::hold))
-                        .errorMessageKeyword(LazyKeywords.MESSAGE_KEYWORD)
-                        .nullableKeywordEnabled(true)
-                        .pathType(PathType.LEGACY)
-                        .preloadJsonSchema(false)
-                        .preloadJsonSchemaRefMaxNestingDepth(resolvedDepthMax)
-                        .build());
+    private Schema compile() {
+        JsonNode json = parse(text);
+        SchemaRegistry registry = registry(new BoundedExpressions(budget, keywords::hold));
+        Dialect draft = registry.getDialect(json.path("$schema").stringValue(DialectId.DRAFT_2020_12));
+        Schema schema = new StableApplicators.Context(new SchemaContext(draft, registry))
+                .newSchema(SchemaLocation.DOCUMENT, json, null);
         keywords.compiled(schema);
         return schema;
     }
 
-    private List<ValidationMessage> validate(
-            JsonSchema schema, JsonNode value, Optional<Predicate<ValidationMessage>> isUndecided) {
-        var evaluation = new SchemaEvaluation(
-                schema.createExecutionContext().getExecutionConfig(),
-                budget,
-                keywords::tracksEvaluatedMembers,
-                isUndecided);
+    private List<Error> validate(Schema schema, JsonNode value, Optional<Predicate<Error>> isUndecided) {
+        var evaluation =
+                new SchemaEvaluation(schema.createExecutionContext().getExecutionConfig(), budget, isUndecided);
         try {
-            return List.copyOf(schema.validate(evaluation, value));
+            schema.validate(evaluation, value);
+            return evaluation.getErrors();
         } finally {
             evaluation.end();
         }
     }
 
-    /** Reads fractions as doubles, as the library does. */
+    /** Reads fractions as doubles, unlike the library, because stored schemas keep their verdicts. */
     static JsonNode parse(Bytes json) {
         try {
-            return JsonMapperFactory.getInstance().readTree(json.utf8());
-        } catch (JsonProcessingException malformed) {
+            return JSON.readTree(json.utf8());
+        } catch (JacksonException malformed) {
             throw new IllegalArgumentException(malformed.getOriginalMessage(), malformed);
         }
     }
@@ -165,14 +179,14 @@ final class BoundedSchema {
     /** The id of the draft that a schema is written in: the one it names, or else the newest. */
     private static String draft(JsonNode schema) {
         JsonNode named = schema.path("$schema");
-        if (!named.isTextual()) {
-            return SchemaId.V202012;
+        if (!named.isString()) {
+            return DialectId.DRAFT_2020_12;
         }
-        List<String> known = Arrays.stream(SpecVersion.VersionFlag.values())
-                .map(SpecVersion.VersionFlag::getId)
+        List<String> known = Arrays.stream(SpecificationVersion.values())
+                .map(SpecificationVersion::getDialectId)
                 .toList();
         return known.stream()
-                .filter(id -> bare(id).equals(bare(named.textValue())))
+                .filter(id -> bare(id).equals(bare(named.stringValue())))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("$schema must be one of " + String.join(", ", known)));
     }

@@ -1,6 +1,5 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
@@ -8,6 +7,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.LayerPath;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A value as schemas and validators get to see it.

@@ -1,13 +1,13 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.view.ConfigProposal;
 import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tells on the channels what becomes of proposals: {@code consensus_req} and {@code consensus_ack} on {@code control},

@@ -1,21 +1,19 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
 import dev.parley.coordination.json.ExactNumbers;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 
 /** Finds the values of an entry that the schema of a prefix covers under another spelling: the entry itself, or members of an object. */
 final class CoveredValues {
     private static final ObjectReader READER =
-            ExactNumbers.mapper(new JsonFactory()).build().reader();
+            ExactNumbers.mapper(JsonLimits.factory().build()).build().reader();
 
     private CoveredValues() {}
 
@@ -28,11 +26,7 @@ final class CoveredValues {
     }
 
     static JsonNode parse(Bytes json) {
-        try {
-            return READER.readTree(json.unsafeArray());
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        return READER.readTree(json.unsafeArray());
     }
 
     private static void collect(SchemaScope scope, String path, JsonNode value, List<JsonNode> covered) {

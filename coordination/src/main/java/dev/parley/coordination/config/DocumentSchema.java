@@ -1,13 +1,13 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Error;
+import com.networknt.schema.path.NodePath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /** A compiled JSON Schema for the merged configuration of an application. Of a secret, the schema sees only that it exists. Not thread-safe. */
 public final class DocumentSchema {
@@ -29,7 +29,7 @@ public final class DocumentSchema {
 
     /** Whether a value only reserves its key for a stronger layer. */
     public static boolean isPlaceholder(JsonNode value) {
-        return value.isNull() || "".equals(value.textValue()) || (value.isContainerNode() && value.isEmpty());
+        return value.isNull() || "".equals(value.stringValue(null)) || (value.isContainer() && value.isEmpty());
     }
 
     /**
@@ -54,7 +54,7 @@ public final class DocumentSchema {
         }
     }
 
-    private static Optional<Predicate<ValidationMessage>> undecidedIn(JsonNode document, boolean isComplete) {
+    private static Optional<Predicate<Error>> undecidedIn(JsonNode document, boolean isComplete) {
         Set<JsonNode> withSecrets = SealedViolations.partsWithSecrets(document);
         return isComplete && withSecrets.isEmpty()
                 ? Optional.empty()
@@ -70,39 +70,37 @@ public final class DocumentSchema {
         return count;
     }
 
-    private static boolean dependsOnSecret(ValidationMessage found, Set<JsonNode> withSecrets) {
+    private static boolean dependsOnSecret(Error found, Set<JsonNode> withSecrets) {
         JsonNode value = found.getInstanceNode();
-        if (value == null || found.getType().equals("false")) {
+        if (value == null || found.getKeyword().equals("false")) {
             return false;
         }
-        if (found.getType().equals("type")
-                && Set.of("object", "array").contains(found.getSchemaNode().asText())) {
+        if (found.getKeyword().equals("type")
+                && Set.of("object", "array").contains(found.getSchemaNode().asString(""))) {
             return false;
         }
-        return (value.isTextual() || ABOUT_NESTED_CONTENT.contains(found.getType())) && withSecrets.contains(value);
+        return (value.isString() || ABOUT_NESTED_CONTENT.contains(found.getKeyword())) && withSecrets.contains(value);
     }
 
-    private static boolean dependsOnAbsentKey(ValidationMessage found) {
-        for (JsonNodePath path = found.getEvaluationPath(); path.getParent() != null; path = path.getParent()) {
+    private static boolean dependsOnAbsentKey(Error found) {
+        for (NodePath path = found.getEvaluationPath(); path.getParent() != null; path = path.getParent()) {
             if (path.getName(-1).equals("then") || path.getName(-1).equals("else")) {
                 return true;
             }
         }
-        return ABOUT_ABSENT_KEYS.contains(found.getType())
+        return ABOUT_ABSENT_KEYS.contains(found.getKeyword())
                 || (found.getInstanceNode() != null && isPlaceholder(found.getInstanceNode()));
     }
 
-    private static Violation violation(ValidationMessage found) {
+    private static Violation violation(Error found) {
         List<String> keys = new ArrayList<>();
-        JsonNodePath location = found.getInstanceLocation();
+        NodePath location = found.getInstanceLocation();
         for (int i = 0; i < location.getNameCount(); i++) {
             keys.add(location.getElement(i) instanceof Integer index ? "[" + index + "]" : location.getName(i));
         }
         if (found.getProperty() != null) {
             keys.add(found.getProperty());
         }
-        String prefix = location + ": ";
-        String message = found.getMessage();
-        return new Violation(keys, message.startsWith(prefix) ? message.substring(prefix.length()) : message);
+        return new Violation(keys, found.getMessage());
     }
 }

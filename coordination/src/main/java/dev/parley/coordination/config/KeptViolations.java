@@ -1,7 +1,7 @@
 package dev.parley.coordination.config;
 
-import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Error;
+import com.networknt.schema.path.NodePath;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class KeptViolations {
 
     private static final int MESSAGE_BYTES = 400;
 
-    private record Group(Optional<JsonNodePath> choice, boolean isUndecided) {
+    private record Group(Optional<NodePath> choice, boolean isUndecided) {
         /** The violations that are reported whatever else is found. */
         static final Group CERTAIN = new Group(Optional.empty(), false);
     }
@@ -31,12 +31,12 @@ final class KeptViolations {
         long chars;
     }
 
-    private final Optional<Predicate<ValidationMessage>> isUndecided;
+    private final Optional<Predicate<Error>> isUndecided;
     private final Map<Group, Usage> usages = new HashMap<>(2);
     private boolean hasEnough;
 
     /** @param isUndecided empty if all violations count */
-    KeptViolations(Optional<Predicate<ValidationMessage>> isUndecided) {
+    KeptViolations(Optional<Predicate<Error>> isUndecided) {
         this.isUndecided = isUndecided;
     }
 
@@ -46,7 +46,7 @@ final class KeptViolations {
     }
 
     /** Returns the memory of the violation if it is kept, and 0 otherwise. */
-    long offer(ValidationMessage violation) {
+    long offer(Error violation) {
         Group group = isUndecided
                 .map(test -> new Group(SealedViolations.outermostChoice(violation), test.test(violation)))
                 .orElse(Group.CERTAIN);
@@ -66,9 +66,9 @@ final class KeptViolations {
     }
 
     /** Estimates the length of a message without formatting it. A schema's own message can repeat a placeholder any number of times. */
-    private static long chars(ValidationMessage violation) {
+    private static long chars(Error violation) {
         long arguments = 0;
-        for (JsonNodePath path = violation.getInstanceLocation(); path != null; path = path.getParent()) {
+        for (NodePath path = violation.getInstanceLocation(); path != null; path = path.getParent()) {
             arguments += path.getElement(-1) instanceof String name ? name.length() + 1 : 4;
         }
         if (violation.getArguments() != null) {

@@ -1,8 +1,10 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.Schema;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Estimates the {@linkplain CheckBudget steps} that the library spends on a keyword itself, apart from subschemas and patterns. */
 final class KeywordCosts {
@@ -51,7 +53,7 @@ final class KeywordCosts {
                     "dependentRequired",
                     "dependentSchemas" -> (long) STEPS_PER_MEMBER * value.size();
             case "enum" -> ofContent(value) + ofNumbers(value);
-            case "uniqueItems" -> argument.booleanValue() ? 2 * ofContent(value) + ofCollisions(value) : 0;
+            case "uniqueItems" -> argument.booleanValue(false) ? 2 * ofContent(value) + ofCollisions(value) : 0;
             case "multipleOf" -> value.isNumber() ? ofArithmetic(digits(value) + digits(argument)) : 0;
             case "const", "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum" ->
                 value.isBigInteger() || value.isBigDecimal()
@@ -61,6 +63,20 @@ final class KeywordCosts {
             case "format", "contentEncoding", "contentMediaType" -> 8L * length(value);
             default -> 0;
         };
+    }
+
+    /** A dynamic reference is resolved at each evaluation, against the address of every schema that is being evaluated. */
+    static long ofScope(String keyword, JsonNode argument, Collection<Schema> scope) {
+        long steps = 0;
+        if (keyword.equals("$dynamicRef") || keyword.equals("$recursiveRef")) {
+            for (Schema schema : scope) {
+                int chars = String.valueOf(schema.getSchemaLocation().getAbsoluteIri())
+                                .length()
+                        + length(argument);
+                steps += 1 + chars / CHARS_PER_STEP;
+            }
+        }
+        return steps;
     }
 
     /** The steps to hash, compare or print a value. */
@@ -76,17 +92,18 @@ final class KeywordCosts {
     }
 
     private static int length(JsonNode value) {
-        return value.isTextual() ? value.textValue().length() : 0;
+        return value.isString() ? value.stringValue().length() : 0;
     }
 
     /** A hash set compares each member with the earlier ones that have its hash code, and a client can make all codes equal. */
     private static long ofCollisions(JsonNode members) {
         Map<Integer, Integer> countsByHash = new HashMap<>();
-        Map<Integer, JsonNode> lastByHash = new HashMap<>();
+        Map<Integer, ComparedValue> lastByHash = new HashMap<>();
         long steps = 0;
         for (JsonNode member : members) {
-            int hash = member.hashCode();
-            if (!member.equals(lastByHash.put(hash, member))) {
+            var compared = new ComparedValue(member);
+            int hash = compared.hashCode();
+            if (!compared.equals(lastByHash.put(hash, compared))) {
                 steps += (countsByHash.merge(hash, 1, Integer::sum) - 1) * ofContent(member);
             }
         }
@@ -112,6 +129,7 @@ final class KeywordCosts {
                     + Math.abs((long) value.decimalValue().scale());
             return Math.min(digits, DIGITS_COUNTED_MAX);
         }
-        return value.doubleValue() == 0 ? 0 : 10 + Math.abs(Math.getExponent(value.doubleValue())) / 3;
+        double number = value.isNumber() ? value.numberValue().doubleValue() : 0;
+        return number == 0 ? 0 : 10 + Math.abs(Math.getExponent(number)) / 3;
     }
 }

@@ -1,23 +1,22 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.AbstractJsonValidator;
-import com.networknt.schema.AnnotationKeyword;
 import com.networknt.schema.ExecutionContext;
-import com.networknt.schema.FormatKeyword;
-import com.networknt.schema.JsonMetaSchema;
-import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaException;
-import com.networknt.schema.JsonValidator;
-import com.networknt.schema.Keyword;
-import com.networknt.schema.NonValidationKeyword;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaContext;
+import com.networknt.schema.SchemaException;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.TypeValidator;
-import com.networknt.schema.ValidationContext;
-import com.networknt.schema.ValidationMessage;
-import com.networknt.schema.Vocabularies;
-import com.networknt.schema.Vocabulary;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.keyword.AbstractKeywordValidator;
+import com.networknt.schema.keyword.AnnotationKeyword;
+import com.networknt.schema.keyword.DynamicRefValidator;
+import com.networknt.schema.keyword.FormatKeyword;
+import com.networknt.schema.keyword.Keyword;
+import com.networknt.schema.keyword.KeywordValidator;
+import com.networknt.schema.keyword.NonValidationKeyword;
+import com.networknt.schema.keyword.RefValidator;
+import com.networknt.schema.path.NodePath;
+import com.networknt.schema.vocabulary.Vocabularies;
+import com.networknt.schema.vocabulary.Vocabulary;
 import dev.parley.coordination.config.SchemaEvaluation.Combination;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,22 +27,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Compiles the keywords of one schema when they are first evaluated, and charges them to a {@link CheckBudget}. Not thread-safe.
  *
- * <p>The library compiles a copy of a reference's target for each path that leads there, and keeps all copies. A few types that refer to
- * each other have billions of such paths. Here, each keyword is a small placeholder that compiles the library's validator on demand. Once
- * those validators fill {@link #CACHED_BYTES_MAX}, the ones that are not running are dropped, and compiled again if they are needed.
+ * <p>A check mostly needs a small part of its schema, and the library compiles another copy of a subschema for each address that leads into
+ * it. Here, each keyword is a small placeholder that compiles its validator on demand. Once those validators fill {@link #CACHED_BYTES_MAX},
+ * the ones that are not running are dropped, and compiled again if they are needed.
  *
  * <p>The library learns what a reference can name as a side effect of compiling. A keyword that contains an id, an anchor or definitions is
  * therefore compiled at once, the first time that it is seen, and is never dropped.
  */
 final class LazyKeywords {
-    static final String MESSAGE_KEYWORD = "message";
-
     private static final long CACHED_BYTES_MAX = 4 << 20;
     private static final int KEYWORD_BYTES = 250;
     private static final int SUBSCHEMA_BYTES = 300;
@@ -59,10 +58,9 @@ final class LazyKeywords {
     private final Queue<LazyKeyword> unresolved = new ArrayDeque<>();
     private final List<LazyKeyword> cached = new ArrayList<>();
     private long bytesSinceDrop;
-    private boolean tracksEvaluatedMembers;
 
     /** The library's own cache of targets, and the keys in it that the schema's definitions have. */
-    private Map<String, JsonSchema> targets = new HashMap<>();
+    private Map<String, Schema> targets = new HashMap<>();
 
     private Set<String> definitions = Set.of();
 
@@ -73,7 +71,7 @@ final class LazyKeywords {
     private static final class Visits {
         private final Map<String, Set<JsonNode>> schemasByKeyword = new HashMap<>();
 
-        boolean isFirst(String keyword, JsonSchema schema) {
+        boolean isFirst(String keyword, Schema schema) {
             return schemasByKeyword
                     .computeIfAbsent(keyword, absent -> Collections.newSetFromMap(new IdentityHashMap<>(4)))
                     .add(schema.getSchemaNode());
@@ -87,23 +85,21 @@ final class LazyKeywords {
     }
 
     /** The same draft of JSON Schema, with lazy keywords. */
-    JsonMetaSchema adapt(JsonMetaSchema draft) {
-        return JsonMetaSchema.builder(draft)
+    Dialect adapt(Dialect draft) {
+        return Dialect.builder(draft)
+                .keywords(StableApplicators.addedKeywords(draft))
+                .formats(formats -> formats.replaceAll((name, format) -> StableFormats.of(format)))
                 .keywords(keywords -> keywords.replaceAll((name, keyword) -> lazy(keyword)))
-                .vocabularyFactory(iri -> new Vocabulary(
+                .vocabularyRegistry(iri -> new Vocabulary(
                         iri,
                         Vocabularies.getVocabulary(iri).getKeywords().stream()
                                 .map(this::lazy)
                                 .toArray(Keyword[]::new)))
                 .formatKeywordFactory(formats -> new FormatKeyword(formats) {
                     @Override
-                    public @Nullable JsonValidator newValidator(
-                            SchemaLocation location,
-                            JsonNodePath path,
-                            JsonNode argument,
-                            JsonSchema schema,
-                            ValidationContext context) {
-                        return create(new FormatKeyword(formats), location, path, argument, schema, context);
+                    public @Nullable KeywordValidator newValidator(
+                            SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context) {
+                        return create(new FormatKeyword(formats), location, argument, schema, context);
                     }
                 })
                 // The default factory would remember the name of every unknown keyword for good.
@@ -125,38 +121,45 @@ final class LazyKeywords {
             }
 
             @Override
-            public @Nullable JsonValidator newValidator(
-                    SchemaLocation location,
-                    JsonNodePath path,
-                    JsonNode argument,
-                    JsonSchema schema,
-                    ValidationContext context) {
-                return create(keyword, location, path, argument, schema, context);
+            public @Nullable KeywordValidator newValidator(
+                    SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context) {
+                return create(keyword, location, argument, schema, context);
             }
         };
     }
 
     /** Must be called once the root of the schema is compiled. */
-    void compiled(JsonSchema root) {
-        targets = root.getValidationContext().getSchemaReferences();
+    void compiled(Schema root) {
+        targets = root.getSchemaContext().getSchemaReferences();
         definitions = Set.copyOf(targets.keySet());
     }
 
-    /** Follows each reference that the root can reach, once. The library throws an exception if a target is missing. */
-    void resolveReferences(JsonSchema root) {
+    /**
+     * Finds the target of each reference that the root can reach, once. The library throws an exception if a target is missing.
+     *
+     * @param entersTargets whether the references inside the targets count too
+     */
+    void resolveReferences(Schema root, boolean entersTargets) {
         root.initializeValidators();
         while (!unresolved.isEmpty()) {
             budget.pauseIfDue();
             LazyKeyword keyword = unresolved.remove();
             keyword.use(validator -> {
-                validator.preloadJsonSchema();
-                return validator;
+                Schema target =
+                        switch (validator) {
+                            case RefValidator reference ->
+                                reference.getSchemaRef().getSchema();
+                            case DynamicRefValidator reference ->
+                                reference.getSchemaRef(new ExecutionContext()).getSchema();
+                            default -> null;
+                        };
+                if (target == null) {
+                    validator.preloadSchema();
+                } else if (entersTargets) {
+                    target.initializeValidators();
+                }
             });
         }
-    }
-
-    boolean tracksEvaluatedMembers() {
-        return tracksEvaluatedMembers;
     }
 
     /** Charges memory that lives as long as the validator of the running keyword. */
@@ -170,27 +173,17 @@ final class LazyKeywords {
     }
 
     /** Returns null for a keyword that validates nothing. */
-    private @Nullable JsonValidator create(
-            Keyword keyword,
-            SchemaLocation location,
-            JsonNodePath path,
-            JsonNode argument,
-            JsonSchema schema,
-            ValidationContext context) {
+    private @Nullable KeywordValidator create(
+            Keyword keyword, SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context) {
         String name = keyword.getValue();
         hold(KEYWORD_BYTES + addressBytes(name, location, argument));
-        if (name.equals("type")) {
-            hold((KEYWORD_BYTES + ownMessageBytes(name, schema)) * (1 + argument.size()));
-            return new Type(location, path, argument, schema, context);
-        }
-        tracksEvaluatedMembers |= name.startsWith("unevaluated");
-        var lazy = new LazyKeyword(keyword, location, path, argument, schema, context);
+        var lazy = new LazyKeyword(keyword, location, argument, schema, context);
         if (created.isFirst(name, schema)) {
             // The keyword if also compiles its siblings then and else.
             lazy.isPermanent =
                     DEFINITIONS.contains(name) || declaresTarget(name.equals("if") ? schema.getSchemaNode() : argument);
             if (lazy.isPermanent || compilesAll) {
-                lazy.use(validator -> validator);
+                lazy.use(_ -> {});
             }
         }
         return keyword instanceof NonValidationKeyword || keyword instanceof AnnotationKeyword ? null : lazy;
@@ -199,7 +192,7 @@ final class LazyKeywords {
     private boolean declaresTarget(JsonNode part) {
         budget.spend(part.isObject() ? KeywordCosts.STEPS_PER_KEYWORD : 1);
         if (part.isObject()
-                && (IDENTIFIERS.stream().anyMatch(name -> part.path(name).isTextual())
+                && (IDENTIFIERS.stream().anyMatch(name -> part.path(name).isString())
                         || DEFINITIONS.stream().anyMatch(part::has))) {
             return true;
         }
@@ -218,18 +211,7 @@ final class LazyKeywords {
         }
         return 3L
                 * (String.valueOf(location.getAbsoluteIri()).length()
-                        + argument.asText().length());
-    }
-
-    /** Each validator copies its messages from the nearest schema that has any. */
-    private static long ownMessageBytes(String keyword, JsonSchema schema) {
-        for (JsonSchema around = schema; around != null; around = around.getParentSchema()) {
-            JsonNode messages = around.getSchemaNode().get(MESSAGE_KEYWORD);
-            if (messages != null) {
-                return (long) MEMBER_BYTES * messages.path(keyword).size();
-            }
-        }
-        return 0;
+                        + argument.asString("").length());
     }
 
     private void dropIdleValidators() {
@@ -246,25 +228,22 @@ final class LazyKeywords {
         bytesSinceDrop = 0;
     }
 
-    private final class LazyKeyword extends AbstractJsonValidator {
+    private final class LazyKeyword extends AbstractKeywordValidator {
         private final Keyword keyword;
-        private final JsonSchema schema;
-        private final ValidationContext context;
+        private final Schema schema;
+        private final SchemaContext context;
         private final Combination combination;
-        private @Nullable JsonValidator validator;
+        private @Nullable KeywordValidator validator;
+        private JsonNode templates = MissingNode.getInstance();
         private long argumentSteps;
         private long bytes;
         private int users;
         private boolean isPermanent;
 
-        LazyKeyword(
-                Keyword keyword,
-                SchemaLocation location,
-                JsonNodePath path,
-                JsonNode argument,
-                JsonSchema schema,
-                ValidationContext context) {
-            super(location, path, keyword, argument);
+        LazyKeyword(Keyword keyword, SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context) {
+            // The library would move a keyword named "type" to the front, but violations are listed in the schema's
+            // order.
+            super(keyword.getValue().equals("type") ? "types" : keyword.getValue(), argument, location);
             this.keyword = keyword;
             this.schema = schema;
             this.context = context;
@@ -272,63 +251,65 @@ final class LazyKeywords {
         }
 
         @Override
-        public Set<ValidationMessage> validate(
-                ExecutionContext evaluation, JsonNode value, JsonNode root, JsonNodePath location) {
-            return ((SchemaEvaluation) evaluation)
+        public void validate(ExecutionContext evaluation, JsonNode value, JsonNode root, NodePath location) {
+            ((SchemaEvaluation) evaluation)
                     .evaluate(
                             combination,
                             location,
+                            () -> templates,
                             () -> use(compiled -> {
-                                budget.spend(
-                                        argumentSteps + KeywordCosts.ofValue(getKeyword(), getSchemaNode(), value));
+                                budget.spend(argumentSteps
+                                        + KeywordCosts.ofValue(keyword.getValue(), getSchemaNode(), value)
+                                        + KeywordCosts.ofScope(
+                                                keyword.getValue(), getSchemaNode(), evaluation.getEvaluationSchema()));
                                 budget.pauseIfDue();
-                                return compiled.validate(evaluation, value, root, location);
+                                compiled.validate(evaluation, value, root, location);
                             }));
         }
 
         @Override
-        public void preloadJsonSchema() {
-            if (resolved.isFirst(getKeyword(), schema)) {
+        public void preloadSchema() {
+            if (resolved.isFirst(keyword.getValue(), schema)) {
                 unresolved.add(this);
             }
         }
 
-        <T> T use(Function<JsonValidator, T> task) {
+        void use(Consumer<KeywordValidator> task) {
             LazyKeyword outer = running;
             running = this;
             users++;
             try {
-                return task.apply(validator == null ? compile() : validator);
+                task.accept(validator == null ? compile() : validator);
             } finally {
                 users--;
                 running = outer;
             }
         }
 
-        private JsonValidator compile() {
+        private KeywordValidator compile() {
             if (bytesSinceDrop > CACHED_BYTES_MAX) {
                 dropIdleValidators();
             }
             if (!isPermanent) {
                 cached.add(this);
             }
-            hold(KEYWORD_BYTES + ownMessageBytes(getKeyword(), schema) + argumentBytes());
-            budget.spend(KeywordCosts.ofCompiling(getKeyword(), getSchemaNode()));
-            argumentSteps = KeywordCosts.ofArgument(getKeyword(), getSchemaNode());
+            hold(KEYWORD_BYTES + argumentBytes());
+            budget.spend(KeywordCosts.ofCompiling(keyword.getValue(), getSchemaNode()));
+            argumentSteps = KeywordCosts.ofArgument(keyword.getValue(), getSchemaNode());
+            templates = ViolationMessages.templates(keyword.getValue(), schema);
             try {
-                validator = keyword.newValidator(
-                        getSchemaLocation(), getEvaluationPath(), getSchemaNode(), schema, context);
+                validator = StableKeywords.compile(keyword, getSchemaLocation(), getSchemaNode(), schema, context);
                 return validator;
-            } catch (JsonSchemaException broken) {
+            } catch (SchemaException broken) {
                 throw broken;
             } catch (Exception broken) {
-                throw new JsonSchemaException(broken);
+                throw new SchemaException(broken);
             }
         }
 
         private long argumentBytes() {
             JsonNode argument = getSchemaNode();
-            return switch (getKeyword()) {
+            return switch (keyword.getValue()) {
                 case "properties",
                         "patternProperties",
                         "dependentSchemas",
@@ -344,28 +325,10 @@ final class LazyKeywords {
                 case "additionalProperties" ->
                     (long) MEMBER_BYTES
                             * schema.getSchemaNode().path("properties").size();
+                case "type" -> (long) KEYWORD_BYTES * argument.size();
                 case "required" -> 8L * argument.size();
                 default -> SUBSCHEMA_BYTES;
             };
-        }
-    }
-
-    /** Not lazy, because {@code anyOf} recognizes this keyword by its class, and reports only the type of an alternative that has another. */
-    private static final class Type extends TypeValidator {
-        Type(
-                SchemaLocation location,
-                JsonNodePath path,
-                JsonNode argument,
-                JsonSchema schema,
-                ValidationContext context) {
-            super(location, path, argument, schema, context);
-        }
-
-        @Override
-        public Set<ValidationMessage> validate(
-                ExecutionContext evaluation, JsonNode value, JsonNode root, JsonNodePath location) {
-            return ((SchemaEvaluation) evaluation)
-                    .evaluate(Combination.TEST, location, () -> super.validate(evaluation, value, root, location));
         }
     }
 }

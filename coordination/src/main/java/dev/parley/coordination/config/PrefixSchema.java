@@ -1,6 +1,5 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.config.SchemaScope;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The schema of a prefix, for the values of one request or vote. It is compiled when it first covers a value. Not thread-safe. */
 public final class PrefixSchema {
@@ -95,9 +95,9 @@ public final class PrefixSchema {
                     () -> BoundedSchema.parse(value.json()),
                     json -> value.isSealed() ? Optional.of(SealedViolations.undecidedIn(json)) : Optional.empty(),
                     broken -> value.hasSecrets()
-                            ? "The sealed value violates the schema rule " + broken.getType() + " at "
+                            ? "The sealed value violates the schema rule " + broken.getKeyword() + " at "
                                     + broken.getInstanceLocation() + "."
-                            : broken.getMessage());
+                            : ViolationMessages.sentence(broken));
         } catch (UnusableSchema unusable) {
             compiled = null; // it may be half compiled
             if (unusable.isTooDeep()) {

@@ -1,24 +1,23 @@
 package dev.parley.coordination.config;
 
+import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionConfig;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.FailFastAssertionException;
-import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.ValidationMessage;
-import com.networknt.schema.annotation.JsonNodeAnnotation;
-import com.networknt.schema.annotation.JsonNodeAnnotations;
-import com.networknt.schema.result.JsonNodeResults;
-import com.networknt.schema.utils.SetView;
+import com.networknt.schema.annotation.Annotation;
+import com.networknt.schema.annotation.Annotations;
+import com.networknt.schema.path.NodePath;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The validation of one value. The library would keep every violation and every annotation until the end, so this class follows the keywords
@@ -54,50 +53,66 @@ final class SchemaEvaluation extends ExecutionContext {
     }
 
     private final CheckBudget budget;
-    private final BooleanSupplier tracksEvaluatedMembers;
-    private final Optional<Predicate<ValidationMessage>> isUndecided;
+    private final Optional<Predicate<Error>> isUndecided;
     private Frame current;
 
-    /**
-     * @param tracksEvaluatedMembers whether the schema has shown a keyword such as {@code unevaluatedProperties} so far
-     * @param isUndecided see {@link KeptViolations}
-     */
-    SchemaEvaluation(
-            ExecutionConfig config,
-            CheckBudget budget,
-            BooleanSupplier tracksEvaluatedMembers,
-            Optional<Predicate<ValidationMessage>> isUndecided) {
+    /** @param isUndecided see {@link KeptViolations} */
+    SchemaEvaluation(ExecutionConfig config, CheckBudget budget, Optional<Predicate<Error>> isUndecided) {
         super(config);
         this.budget = budget;
-        this.tracksEvaluatedMembers = tracksEvaluatedMembers;
         this.isUndecided = isUndecided;
         this.current = new Frame(Combination.ALL, new Place(null), 0);
     }
 
-    /** Evaluates a keyword of a subschema of the current keyword, and returns the violations that the current keyword needs to see. */
-    Set<ValidationMessage> evaluate(
-            Combination combination, JsonNodePath location, Supplier<Set<ValidationMessage>> keyword) {
+    /**
+     * Evaluates a keyword of a subschema of the current keyword, and passes on the violations that the current keyword needs to see.
+     *
+     * @param templates the schema's own messages for the keyword; see {@link ViolationMessages}
+     */
+    void evaluate(Combination combination, NodePath location, Supplier<JsonNode> templates, Runnable keyword) {
         Frame parent = current;
         if (parent.combination == Combination.ALL && parent.hasEnough()) {
-            return Set.of();
+            return;
         }
         if (parent.depth == DEPTH_MAX) {
             throw budget.end(UnusableSchema.tooDeep());
         }
-        budget.spend(KeywordCosts.STEPS_PER_KEYWORD);
+        // The library searches the enclosing schemas for the keywords that need to know the evaluated members.
+        boolean searches = isUnevaluatedPropertiesPresent() || isUnevaluatedItemsPresent();
+        budget.spend(KeywordCosts.STEPS_PER_KEYWORD + (searches ? parent.depth : 0L));
         budget.pauseIfDue();
         Frame frame = new Frame(combination, parent.placeAt(location), parent.depth + 1);
         current = frame;
-        Set<ValidationMessage> violations;
+        NodePath path = getEvaluationPath();
+        List<Error> reported = getErrors();
+        List<Error> violations = new ArrayList<>();
+        setErrors(violations);
         try {
-            violations = keyword.get();
+            keyword.run();
         } catch (FailFastAssertionException tooMany) {
-            violations = Set.of(tooMany.getValidationMessage());
+            violations = List.of(tooMany.getError());
         } finally {
             current = parent;
+            setErrors(reported);
             frame.release();
         }
-        return violations.isEmpty() || parent.combination == Combination.TEST ? violations : parent.keep(violations);
+        if (!violations.isEmpty()) {
+            reported.addAll(parent.keep(worded(violations, path, templates.get())));
+        }
+    }
+
+    /** Gives the keyword's own violations their messages. Each message of {@code dependencies} lists them all, so it appears once. */
+    private static List<Error> worded(List<Error> violations, NodePath path, JsonNode templates) {
+        Set<String> ofDependencies = new HashSet<>();
+        List<Error> worded = new ArrayList<>(violations.size());
+        for (Error found : violations) {
+            boolean isOwn = path.equals(found.getEvaluationPath());
+            Error violation = isOwn ? ViolationMessages.reworded(found, templates) : found;
+            if (!isOwn || !found.getKeyword().equals("dependencies") || ofDependencies.add(violation.getMessageKey())) {
+                worded.add(violation);
+            }
+        }
+        return worded;
     }
 
     /** Returns the memory to the budget. */
@@ -105,21 +120,18 @@ final class SchemaEvaluation extends ExecutionContext {
         current.release();
     }
 
-    /** The library asks this whenever it makes a violation, and throws that violation if the answer is yes. */
     @Override
-    public boolean isFailFast() {
+    public void addError(Error violation) {
         budget.spend(KeywordCosts.STEPS_PER_KEYWORD);
-        return ++current.ownViolations > OWN_VIOLATIONS_MAX;
+        if (++current.ownViolations > OWN_VIOLATIONS_MAX) {
+            throw new FailFastAssertionException(violation);
+        }
+        super.addError(violation);
     }
 
     @Override
-    public JsonNodeResults getResults() {
+    public Annotations getAnnotations() {
         return current.place;
-    }
-
-    @Override
-    public JsonNodeAnnotations getAnnotations() {
-        return current.place.annotations();
     }
 
     /** A keyword that is being evaluated. */
@@ -136,7 +148,7 @@ final class SchemaEvaluation extends ExecutionContext {
         private long keptBytes;
 
         /** Stands for all the alternatives that have failed after enough violations were kept. The next frame drops it again. */
-        private Set<ValidationMessage> surplus = Set.of();
+        private List<Error> surplus = List.of();
 
         Frame(Combination combination, Place place, int depth) {
             this.combination = combination;
@@ -148,7 +160,7 @@ final class SchemaEvaluation extends ExecutionContext {
             return kept != null && kept.hasEnough();
         }
 
-        Place placeAt(JsonNodePath location) {
+        Place placeAt(NodePath location) {
             if (place.isAt(location)) {
                 return place;
             }
@@ -159,20 +171,23 @@ final class SchemaEvaluation extends ExecutionContext {
             return child;
         }
 
-        Set<ValidationMessage> keep(Set<ValidationMessage> violations) {
+        List<Error> keep(List<Error> violations) {
+            if (combination == Combination.TEST) {
+                return violations;
+            }
             if (kept == null) {
                 kept = new KeptViolations(isUndecided);
             }
-            var admitted = new SetView<ValidationMessage>();
-            for (ValidationMessage violation : violations) {
+            List<Error> admitted = new ArrayList<>();
+            for (Error violation : violations) {
                 budget.spend(KeywordCosts.STEPS_PER_KEYWORD + (long) depth);
                 long bytes = kept.offer(violation);
                 if (bytes > 0) {
                     keptBytes += bytes;
                     budget.hold(bytes);
-                    admitted.union(Set.of(violation));
+                    admitted.add(violation);
                 } else if (surplus.isEmpty() && combination == Combination.CHOICE) {
-                    surplus = Set.of(violation);
+                    surplus = List.of(violation);
                 }
             }
             return admitted.isEmpty() ? surplus : admitted;
@@ -191,68 +206,41 @@ final class SchemaEvaluation extends ExecutionContext {
     }
 
     /**
-     * What {@code unevaluatedProperties} and {@code unevaluatedItems} need to know about one place in the value: which subschemas have
-     * failed there, and which members the keywords have evaluated. No other place needs that, so it is dropped when the validation moves on.
+     * Which members the keywords have evaluated at one place in the value. {@code unevaluatedProperties} and {@code unevaluatedItems} need
+     * that only at the same place, so it is dropped when the validation moves on.
      */
-    private final class Place extends JsonNodeResults {
-        private final @Nullable JsonNodePath location;
-        private @Nullable JsonNodeAnnotations annotations;
+    private final class Place extends Annotations {
+        private final @Nullable NodePath location;
         private long records;
         long bytes;
 
-        Place(@Nullable JsonNodePath location) {
+        Place(@Nullable NodePath location) {
             this.location = location;
         }
 
-        boolean isAt(JsonNodePath other) {
+        boolean isAt(NodePath other) {
             return other.equals(location);
         }
 
         @Override
-        public void setResult(JsonNodePath at, SchemaLocation schema, JsonNodePath evaluationPath, boolean isValid) {
-            if (tracksEvaluatedMembers.getAsBoolean() && isAt(at)) {
-                hold(RECORD_BYTES);
-                super.setResult(at, schema, evaluationPath, isValid);
-            }
-        }
-
-        @Override
-        public boolean isValid(JsonNodePath at, JsonNodePath evaluationPath) {
-            spendOnSearch();
-            return super.isValid(at, evaluationPath);
-        }
-
-        JsonNodeAnnotations annotations() {
-            if (annotations == null) {
-                annotations = new JsonNodeAnnotations() {
-                    @Override
-                    public void put(JsonNodeAnnotation annotation) {
-                        Object value = annotation.getValue();
-                        hold(RECORD_BYTES
-                                + (value instanceof Collection<?> names ? (long) NAME_BYTES * names.size() : 0));
-                        super.put(annotation);
-                    }
-
-                    @Override
-                    public Map<JsonNodePath, List<JsonNodeAnnotation>> asMap() {
-                        spendOnSearch();
-                        return super.asMap();
-                    }
-                };
-            }
-            return annotations;
-        }
-
-        private void hold(long count) {
+        public void put(Annotation annotation) {
+            Object value = annotation.getValue();
+            long count = RECORD_BYTES + (value instanceof Collection<?> names ? (long) NAME_BYTES * names.size() : 0);
             records++;
             bytes += count;
             budget.hold(count);
+            super.put(annotation);
         }
 
-        /** A search compares the evaluation path of each record. */
-        private void spendOnSearch() {
-            budget.spend(records * current.depth + bytes / NAME_BYTES);
+        /** The library asks for the records in order to search them, which compares the evaluation path of each. */
+        @Override
+        public Map<NodePath, List<Annotation>> asMap() {
+            // Every subschema that fails asks too, but does not read the names.
+            boolean readsNames =
+                    getEvaluationSchemaPath().peekLast() instanceof String keyword && keyword.startsWith("unevaluated");
+            budget.spend(records * current.depth + (readsNames ? bytes / NAME_BYTES : 0));
             budget.pauseIfDue();
+            return super.asMap();
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.json.SpelledValues;
 import dev.parley.store.config.Spellings;
 import dev.parley.store.turns.Turns;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The keys and types that a JSON Schema declares for one place of a document, in any of its branches. The outline tells how to read names and
@@ -76,7 +76,7 @@ public final class SchemaOutline {
                     }
                     BRANCH_LISTS.forEach(keyword -> schema.path(keyword).forEach(remaining::add));
                     BRANCHES.forEach(keyword -> remaining.add(schema.path(keyword)));
-                    String reference = schema.path("$ref").asText();
+                    String reference = schema.path("$ref").asString("");
                     if (reference.equals("#") || reference.startsWith("#/")) {
                         remaining.add(root.at(reference.substring(1)));
                     }
@@ -121,9 +121,9 @@ public final class SchemaOutline {
 
     private void declare(JsonNode schema) {
         schemas.add(schema);
-        schema.path("properties").fieldNames().forEachRemaining(keys::add);
-        schema.path("required").forEach(key -> keys.add(key.asText()));
-        oneOrMany(schema.path("type")).forEach(type -> types.add(type.asText()));
+        schema.path("properties").propertyNames().forEach(keys::add);
+        schema.path("required").forEach(key -> keys.add(key.asString("")));
+        oneOrMany(schema.path("type")).forEach(type -> types.add(type.asString("")));
         Stream.concat(schema.path("enum").valueStream(), Stream.of(schema.path("const")))
                 .forEach(value -> types.add(value.getNodeType().name().toLowerCase(Locale.ROOT)));
         if (NUMERIC_KEYWORDS.stream().anyMatch(schema::has)) {

@@ -1,8 +1,7 @@
 package dev.parley.coordination.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.Error;
+import com.networknt.schema.path.NodePath;
 import dev.parley.coordination.secret.SealedText;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Interprets the result of validating a value whose secrets are still sealed. A sealed secret is a string of unknown content, so rules about
@@ -39,10 +39,10 @@ final class SealedViolations {
     private SealedViolations() {}
 
     /** Tests for the violations that the opened value might not have. */
-    static Predicate<ValidationMessage> undecidedIn(JsonNode value) {
+    static Predicate<Error> undecidedIn(JsonNode value) {
         Set<JsonNode> withSecrets = partsWithSecrets(value);
         return violation ->
-                CONTENT_KEYWORDS.contains(violation.getType()) && withSecrets.contains(violation.getInstanceNode());
+                CONTENT_KEYWORDS.contains(violation.getKeyword()) && withSecrets.contains(violation.getInstanceNode());
     }
 
     /** The secrets of a value, and the objects and arrays that contain one, by identity. */
@@ -53,7 +53,7 @@ final class SealedViolations {
     }
 
     private static boolean collectSecrets(JsonNode value, Set<JsonNode> parts) {
-        boolean hasSecret = value.isTextual() && SealedText.isSealed(value.textValue());
+        boolean hasSecret = value.isString() && SealedText.isSealed(value.stringValue(null));
         for (JsonNode child : value) {
             hasSecret |= collectSecrets(child, parts);
         }
@@ -64,10 +64,9 @@ final class SealedViolations {
     }
 
     /** Drops the undecided violations, and with them the other alternatives of the same choice. */
-    static List<ValidationMessage> decidable(
-            Collection<ValidationMessage> violations, Predicate<ValidationMessage> isUndecided) {
+    static List<Error> decidable(Collection<Error> violations, Predicate<Error> isUndecided) {
         // If one alternative might match the opened value, the violations of the other alternatives prove nothing.
-        Set<JsonNodePath> undecidedChoices = violations.stream()
+        Set<NodePath> undecidedChoices = violations.stream()
                 .filter(isUndecided)
                 .flatMap(violation -> outermostChoice(violation).stream())
                 .collect(Collectors.toSet());
@@ -79,9 +78,9 @@ final class SealedViolations {
                 .toList();
     }
 
-    static Optional<JsonNodePath> outermostChoice(ValidationMessage violation) {
-        Optional<JsonNodePath> choice = Optional.empty();
-        for (JsonNodePath path = violation.getEvaluationPath(); path.getParent() != null; path = path.getParent()) {
+    static Optional<NodePath> outermostChoice(Error violation) {
+        Optional<NodePath> choice = Optional.empty();
+        for (NodePath path = violation.getEvaluationPath(); path.getParent() != null; path = path.getParent()) {
             if (CHOICE_KEYWORDS.contains(path.getName(-1))) {
                 choice = Optional.of(path);
             }

@@ -1,19 +1,19 @@
 package dev.parley.coordination.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.IOContext;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.io.IOContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonFactoryBuilder;
+import tools.jackson.core.util.JsonParserDelegate;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Has a tree of JSON keep its numbers as they were written, and write them so again. Java would make {@code 5E-7} of {@code 0.0000005}, which
@@ -29,6 +29,7 @@ public final class ExactNumbers extends JsonFactory {
     /** Nothing may follow the JSON value, because it would be lost. @param settings for parsers */
     public static JsonMapper.Builder mapper(JsonFactory settings) {
         return JsonMapper.builder(new ExactNumbers(settings))
+                .configureForJackson2()
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
                 .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
@@ -40,11 +41,11 @@ public final class ExactNumbers extends JsonFactory {
         }
 
         @Override
-        public BigDecimal getDecimalValue() throws IOException {
+        public BigDecimal getDecimalValue() {
             try {
-                return hasToken(JsonToken.VALUE_NUMBER_FLOAT) ? new Written(getText()) : super.getDecimalValue();
+                return hasToken(JsonToken.VALUE_NUMBER_FLOAT) ? new Written(getString()) : super.getDecimalValue();
             } catch (NumberFormatException beyondInt) {
-                throw new JsonParseException(this, "Malformed numeric value: the exponent is out of range", beyondInt);
+                throw new StreamReadException(this, "Malformed numeric value: the exponent is out of range", beyondInt);
             }
         }
     }
@@ -66,23 +67,24 @@ public final class ExactNumbers extends JsonFactory {
     }
 
     @Override
-    protected JsonParser _createParser(InputStream in, IOContext context) throws IOException {
-        return new Parser(super._createParser(in, context));
+    protected JsonParser _createParser(ObjectReadContext reading, IOContext context, InputStream in) {
+        return new Parser(super._createParser(reading, context, in));
     }
 
     @Override
-    protected JsonParser _createParser(Reader in, IOContext context) throws IOException {
-        return new Parser(super._createParser(in, context));
+    protected JsonParser _createParser(ObjectReadContext reading, IOContext context, Reader in) {
+        return new Parser(super._createParser(reading, context, in));
     }
 
     @Override
-    protected JsonParser _createParser(char[] text, int start, int length, IOContext context, boolean recyclable)
-            throws IOException {
-        return new Parser(super._createParser(text, start, length, context, recyclable));
+    protected JsonParser _createParser(
+            ObjectReadContext reading, IOContext context, char[] text, int start, int length, boolean recyclable) {
+        return new Parser(super._createParser(reading, context, text, start, length, recyclable));
     }
 
     @Override
-    protected JsonParser _createParser(byte[] bytes, int start, int length, IOContext context) throws IOException {
-        return new Parser(super._createParser(bytes, start, length, context));
+    protected JsonParser _createParser(
+            ObjectReadContext reading, IOContext context, byte[] bytes, int start, int length) {
+        return new Parser(super._createParser(reading, context, bytes, start, length));
     }
 }

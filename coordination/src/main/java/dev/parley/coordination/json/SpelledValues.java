@@ -1,12 +1,12 @@
 package dev.parley.coordination.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.DecimalNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Properties and env files have no types, so their text {@code 20} stands for a number wherever a schema asks for one. */
 public final class SpelledValues {
@@ -17,7 +17,7 @@ public final class SpelledValues {
 
     /** The number or boolean that a string spells; any other value is returned unchanged. */
     public static JsonNode typed(JsonNode value) {
-        String text = value.isTextual() ? value.textValue() : "";
+        String text = value.isString() ? value.stringValue(null) : "";
         if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
             return BooleanNode.valueOf(Boolean.parseBoolean(text));
         }

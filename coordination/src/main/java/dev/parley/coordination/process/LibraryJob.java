@@ -1,8 +1,6 @@
 package dev.parley.coordination.process;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
@@ -12,11 +10,14 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.data.Texts;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.Locks;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A job that a client library schedules, judged by its record in the key {@code once-per/<name>}. Only libraries write that key, and
@@ -33,7 +34,7 @@ public record LibraryJob(String name, Health health, String instance, Instant st
     public static final String PREFIX = "once-per/";
     public static final KeyRange KEYS = KeyRange.prefix(Bytes.utf8(PREFIX));
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new JsonMapper(JsonLimits.factory().build());
     private static final int RECORD_BYTES_MAX = 4_096;
     private static final int INSTANCE_CHARS_MAX = 128;
     private static final Instant TIME_MAX = Instant.parse("9999-12-31T23:59:59Z");
@@ -65,7 +66,7 @@ public record LibraryJob(String name, Health health, String instance, Instant st
         return time(record.path("start")).map(start -> {
             Optional<Instant> next = time(record.path("next"));
             String instance =
-                    Texts.beginning(Texts.wellFormed(record.path("instance").asText()), INSTANCE_CHARS_MAX);
+                    Texts.beginning(Texts.wellFormed(record.path("instance").asString("")), INSTANCE_CHARS_MAX);
             return new LibraryJob(name, judge(view, name, record, start, next), instance, start, next);
         });
     }
@@ -75,19 +76,19 @@ public record LibraryJob(String name, Health health, String instance, Instant st
         if (now.isAfter(Instant.EPOCH) && start.isAfter(now.plus(TOLERANCE))) {
             return Health.FUTURE;
         }
-        String state = record.path("state").asText();
+        String state = record.path("state").asString("");
         boolean isClaimed = state.equals("running");
         boolean isRunning = isClaimed
                 && Locks.isHeld(
                         view,
                         new Submission.Fence(
-                                "election", name, record.path("term").asLong()));
+                                "election", name, record.path("term").asLong(0)));
         if (next.filter(due -> now.isAfter(due.plus(TOLERANCE))).isPresent()) {
             return isRunning ? Health.HANGING : Health.OVERDUE;
         }
         // Only a good run ends a failure, so the result of the previous run stands while the next one is in progress.
         boolean hasFailed =
-                isRunning ? record.path("previous").asText().equals("failed") : isClaimed || state.equals("failed");
+                isRunning ? record.path("previous").asString("").equals("failed") : isClaimed || state.equals("failed");
         return hasFailed ? Health.FAILED : Health.OK;
     }
 
@@ -106,14 +107,14 @@ public record LibraryJob(String name, Health health, String instance, Instant st
     private static JsonNode parse(Bytes value) {
         try {
             return value.size() > RECORD_BYTES_MAX ? JSON.missingNode() : JSON.readTree(value.unsafeArray());
-        } catch (IOException foreign) {
+        } catch (JacksonException foreign) {
             return JSON.missingNode();
         }
     }
 
     private static Optional<Instant> time(JsonNode seconds) {
-        return seconds.isIntegralNumber() && seconds.canConvertToLong() && seconds.asLong() >= 0
-                ? Optional.of(Instant.ofEpochSecond(Math.min(seconds.asLong(), TIME_MAX.getEpochSecond())))
+        return seconds.isIntegralNumber() && seconds.canConvertToLong() && seconds.asLong(0) >= 0
+                ? Optional.of(Instant.ofEpochSecond(Math.min(seconds.asLong(0), TIME_MAX.getEpochSecond())))
                 : Optional.empty();
     }
 }

@@ -1,7 +1,6 @@
 package dev.parley.coordination.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.coordination.outgoing.UrlHost;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.MapView;
@@ -9,13 +8,16 @@ import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Process;
-import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What a process needs from its node. Nodes announce their kinds, commands and callback hosts as <em>abilities</em>, which are strings such
@@ -25,7 +27,10 @@ import java.util.Set;
  * @param host that the process calls
  */
 public record Requirements(List<String> labels, String kind, String command, Optional<UrlHost> host) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builder(
+                    JsonLimits.factory().build())
+            .configureForJackson2()
+            .build();
 
     /** The kinds whose arguments {@code command} and {@code url} refer to the node's settings. */
     private static final Set<String> CONFIGURED_KINDS = Set.of("command", "callback", Kinds.CRON);
@@ -37,8 +42,8 @@ public record Requirements(List<String> labels, String kind, String command, Opt
         return new Requirements(
                 specification.labels(),
                 specification.kind(),
-                arguments.path("command").asText(),
-                hostOf(arguments.path("url").asText()));
+                arguments.path("command").asString(""),
+                hostOf(arguments.path("url").asString("")));
     }
 
     /** What a node needs in order to send a callback to this URL. */
@@ -134,7 +139,7 @@ public record Requirements(List<String> labels, String kind, String command, Opt
     private static JsonNode parse(String json) {
         try {
             return JSON.readTree(json);
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             return JSON.missingNode();
         }
     }

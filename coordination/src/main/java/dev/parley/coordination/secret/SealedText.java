@@ -1,15 +1,8 @@
 package dev.parley.coordination.secret;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.coordination.json.ExactNumbers;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.store.data.Bytes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -17,6 +10,11 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Finds sealed secrets in JSON values. A secret is a string {@code parley-sealed:1:<key id>:<base64url>} anywhere in a value. */
 public final class SealedText {
@@ -32,8 +30,8 @@ public final class SealedText {
 
     /** Created on first use, because most commands only test strings and should not pay for a mapper. */
     private static final class Json {
-        static final ObjectReader READER =
-                ExactNumbers.mapper(new JsonFactory()).build().reader();
+        static final JsonMapper MAPPER =
+                ExactNumbers.mapper(JsonLimits.factory().build()).build();
     }
 
     private SealedText() {}
@@ -46,7 +44,7 @@ public final class SealedText {
 
     /** The ids of the keys that the secrets in a value were sealed with. @param json well-formed */
     public static SortedSet<String> keyIds(Bytes json) {
-        return HEADER.matcher(parse(json).toString())
+        return HEADER.matcher(Json.MAPPER.writeValueAsString(parse(json)))
                 .results()
                 .map(header -> header.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -60,8 +58,8 @@ public final class SealedText {
 
     /** Whether the value is a sealed string or contains one at any depth. */
     public static boolean occursIn(JsonNode value) {
-        return value.isTextual()
-                ? isSealed(value.textValue())
+        return value.isString()
+                ? isSealed(value.stringValue())
                 : value.valueStream().anyMatch(SealedText::occursIn);
     }
 
@@ -78,14 +76,14 @@ public final class SealedText {
     }
 
     private static boolean needsOpening(JsonNode value) {
-        return value.isTextual()
-                ? value.textValue().startsWith(PREFIX)
+        return value.isString()
+                ? value.stringValue().startsWith(PREFIX)
                 : value.valueStream().anyMatch(SealedText::needsOpening);
     }
 
     /** The value with each sealed string replaced. @param json well-formed */
     public static Bytes replace(Bytes json, UnaryOperator<String> replacement) {
-        return Bytes.utf8(replace(parse(json), replacement).toString());
+        return Bytes.utf8(Json.MAPPER.writeValueAsString(replace(parse(json), replacement)));
     }
 
     private static JsonNode replace(JsonNode value, UnaryOperator<String> replacement) {
@@ -95,17 +93,13 @@ public final class SealedText {
             for (int i = 0; i < array.size(); i++) {
                 array.set(i, replace(array.get(i), replacement));
             }
-        } else if (value.isTextual() && isSealed(value.textValue())) {
-            return TextNode.valueOf(replacement.apply(value.textValue()));
+        } else if (value.isString() && isSealed(value.stringValue())) {
+            return StringNode.valueOf(replacement.apply(value.stringValue()));
         }
         return value;
     }
 
     private static JsonNode parse(Bytes json) {
-        try {
-            return Json.READER.readTree(json.unsafeArray());
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        return Json.MAPPER.readTree(json.unsafeArray());
     }
 }

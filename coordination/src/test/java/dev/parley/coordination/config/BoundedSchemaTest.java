@@ -6,12 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.PathType;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaContext;
+import com.networknt.schema.SchemaLocation;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.Specification;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.dialect.DialectId;
+import com.networknt.schema.keyword.AbstractKeyword;
+import com.networknt.schema.keyword.AbstractKeywordValidator;
+import com.networknt.schema.keyword.KeywordValidator;
+import com.networknt.schema.path.NodePath;
+import com.networknt.schema.path.PathType;
 import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 final class BoundedSchemaTest {
     private static final String TOO_MANY_STEPS = "the validation takes too many steps";
@@ -50,7 +59,7 @@ final class BoundedSchemaTest {
                 0,
                 () -> value,
                 json -> isSealed ? Optional.of(SealedViolations.undecidedIn(json)) : Optional.empty(),
-                ValidationMessage::getMessage);
+                ViolationMessages::sentence);
     }
 
     private List<String> messages(String schema, String value) {
@@ -61,18 +70,41 @@ final class BoundedSchemaTest {
         return assertThrows(UnusableSchema.class, () -> messages(schema, value)).getMessage();
     }
 
+    /** The same keywords, with nothing dropped, skipped or charged. */
     private static List<String> messagesOfLibrary(String schema, JsonNode value, boolean isSealed) {
-        var config = SchemaValidatorsConfig.builder()
-                .errorMessageKeyword("message")
-                .nullableKeywordEnabled(true)
-                .pathType(PathType.LEGACY)
-                .preloadJsonSchema(false)
-                .build();
-        var all = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(json(schema).utf8(), config)
+        var config = SchemaRegistryConfig.builder().pathType(PathType.LEGACY).build();
+        var all = SchemaRegistry.builder()
+                .defaultDialectId(DialectId.DRAFT_2020_12)
+                .dialectRegistry((id, registry) -> stable(Specification.getDialect(id)))
+                .schemaRegistryConfig(config)
+                .build()
+                .getSchema(BoundedSchema.parse(json(schema)))
                 .validate(value);
         return (isSealed ? SealedViolations.decidable(all, SealedViolations.undecidedIn(value)) : all)
-                .stream().limit(100).map(ValidationMessage::getMessage).toList();
+                .stream().limit(100).map(ViolationMessages::sentence).toList();
+    }
+
+    private static Dialect stable(Dialect draft) {
+        var builder = Dialect.builder(draft);
+        draft.getKeywords().values().stream()
+                .filter(keyword -> !keyword.getValue().equals("format"))
+                .forEach(keyword -> builder.keyword(new AbstractKeyword(keyword.getValue()) {
+                    @Override
+                    public KeywordValidator newValidator(
+                            SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context)
+                            throws Exception {
+                        KeywordValidator stable = StableKeywords.compile(keyword, location, argument, schema, context);
+                        String unsorted = getValue().equals("type") ? "types" : getValue();
+                        return new AbstractKeywordValidator(unsorted, argument, location) {
+                            @Override
+                            public void validate(
+                                    ExecutionContext evaluation, JsonNode value, JsonNode root, NodePath at) {
+                                stable.validate(evaluation, value, root, at);
+                            }
+                        };
+                    }
+                }));
+        return builder.build();
     }
 
     @Test
@@ -124,6 +156,12 @@ final class BoundedSchemaTest {
         assertEquals(List.of(), messages(CONSTANTS, "[" + list(1_000, i -> "" + i % 250) + "]"));
         assertTrue(heldMax < 1 << 20, heldMax + " bytes");
         assertTrue(pauses < 900, "ten times as many values must fit the budget: " + pauses);
+    }
+
+    @Test
+    void aFailingSubschemaIsNotChargedForTheEvaluatedMembers() {
+        String schema = "{'allOf':[{'contains':{'const':0}},{'contains':{'const':1}}],'unevaluatedItems':false}";
+        assertEquals(List.of(), messages(schema, "[" + list(40_000, i -> "0") + ",1]"));
     }
 
     @Test

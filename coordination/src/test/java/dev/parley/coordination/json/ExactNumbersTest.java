@@ -3,13 +3,12 @@ package dev.parley.coordination.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 class ExactNumbersTest {
     @ParameterizedTest
@@ -18,7 +17,7 @@ class ExactNumbersTest {
         var mapper = ExactNumbers.mapper(new JsonFactory()).build();
         assertEquals(
                 "Malformed numeric value: the exponent is out of range",
-                assertThrows(JsonParseException.class, () -> mapper.readTree(json))
+                assertThrows(StreamReadException.class, () -> mapper.readTree(json))
                         .getOriginalMessage());
     }
 
@@ -36,7 +35,7 @@ class ExactNumbersTest {
                 "9007199254740993",
                 "0.1234567890123456789012345"
             })
-    void aNumberIsWrittenAgainAsItWas(String number) throws IOException {
+    void aNumberIsWrittenAgainAsItWas(String number) {
         var mapper = ExactNumbers.mapper(new JsonFactory()).build();
         assertEquals("[" + number + "]", mapper.readTree("[" + number + "]").toString());
         byte[] object = ("{\"n\":" + number + "}").getBytes(StandardCharsets.UTF_8);

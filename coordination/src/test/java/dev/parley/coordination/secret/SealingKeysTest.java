@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.StringNode;
 
 class SealingKeysTest {
     private static final String LAYER = "orders/prod/";
@@ -24,7 +24,7 @@ class SealingKeysTest {
     private final SealingKeys keys = SealingKeys.parse(List.of(oldKey));
 
     private static Bytes json(String text) {
-        return Bytes.utf8(TextNode.valueOf(text).toString());
+        return Bytes.utf8(StringNode.valueOf(text).toString());
     }
 
     @Test

@@ -51,7 +51,7 @@ class ArchitectureTest {
     };
     private static final String[] WEB = {"io.javalin..", "org.eclipse.jetty..", "jakarta.servlet.."};
     private static final String[] ZOOKEEPER = {"org.apache.zookeeper..", "org.apache.curator.."};
-    private static final String JACKSON = "com.fasterxml.jackson..";
+    private static final String JACKSON = "..jackson..";
 
     private static JavaClasses production;
 

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.ChangeFeed;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.RequestFailure;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Follows the addresses of a service's instances with a watch. */
 final class AddressSource implements LiveValue.Source<List<String>> {
@@ -44,7 +44,7 @@ final class AddressSource implements LiveValue.Source<List<String>> {
     private List<String> apply(Iterable<JsonNode> items) {
         for (JsonNode item : items) {
             Entry entry = EntryJson.entry(item);
-            if (item.path("type").asText().equals("delete")) {
+            if (item.path("type").asString("").equals("delete")) {
                 addressesByKey.remove(entry.key());
             } else {
                 addressesByKey.put(entry.key(), entry.value().text());

@@ -1,7 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.client.config.BindingCache;
 import dev.parley.client.config.BoundState;
 import dev.parley.client.failover.ClientRequest;
@@ -12,6 +10,8 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Sends the requests of one binding's session, and deals with their failures. */
 final class BindingRequests implements InstanceSource<BoundState> {

@@ -1,9 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.bind.ValueEncoder;
 import dev.parley.client.bind.VerbatimJson;
@@ -18,6 +14,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and changes entries of the cluster-wide configuration. Get one from {@link ParleyClient#config}. Immutable.
@@ -168,7 +168,7 @@ public final class ClusterConfig {
 
     private Commit changeOne(String method, String path, byte[] body) {
         String query = fields.has("comment")
-                ? "?comment=" + ClientRequest.encode(fields.path("comment").asText())
+                ? "?comment=" + ClientRequest.encode(fields.path("comment").asString(""))
                 : "";
         return commit(ClientRequest.write(method, ENTRIES + ClientRequest.path(path) + query, body));
     }
@@ -180,8 +180,8 @@ public final class ClusterConfig {
         List<String> pending = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         if (reply.status() != 204) {
-            reply.json().path("pending").forEach(node -> pending.add(node.asText()));
-            warnings.addAll(reply.json().path("warnings").findValuesAsText("message"));
+            reply.json().path("pending").forEach(node -> pending.add(node.asString("")));
+            warnings.addAll(reply.json().path("warnings").findValuesAsString("message"));
         }
         reply.headers().firstValue("Parley-Warnings").ifPresent(header -> warnings.addAll(messagesIn(header)));
         warnings.forEach(warning -> BackgroundLoop.LOG.log(Level.WARNING, warning));
@@ -191,8 +191,8 @@ public final class ClusterConfig {
     /** The response to a deletion has no body, so its warnings are in a header. */
     private static List<String> messagesIn(String header) {
         try {
-            return NodeReply.JSON.readTree(header).findValuesAsText("message");
-        } catch (JsonProcessingException damaged) {
+            return NodeReply.JSON.readTree(header).findValuesAsString("message");
+        } catch (JacksonException damaged) {
             // The change is committed, so a header that a proxy has cut short must not make the call fail.
             return List.of(header);
         }

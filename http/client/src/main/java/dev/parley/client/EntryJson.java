@@ -1,10 +1,10 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Keys and values as the API writes them. */
 final class EntryJson {
@@ -12,11 +12,11 @@ final class EntryJson {
 
     static Entry entry(JsonNode item) {
         return new Entry(
-                item.path("key").asText(),
+                item.path("key").asString(""),
                 value(item),
-                item.path("mod_revision").asLong(),
-                item.path("create_revision").asLong(),
-                item.path("version").asLong());
+                item.path("mod_revision").asLong(0),
+                item.path("create_revision").asLong(0),
+                item.path("version").asLong(0));
     }
 
     static List<Entry> entries(JsonNode items) {
@@ -27,9 +27,9 @@ final class EntryJson {
 
     private static Value value(JsonNode item) {
         Value value = item.has("value_base64")
-                ? Value.of(Base64.getDecoder().decode(item.get("value_base64").asText()))
-                : Value.of(item.path("value").asText());
-        return value.as(item.path("content_type").asText());
+                ? Value.of(Base64.getDecoder().decode(item.get("value_base64").asString("")))
+                : Value.of(item.path("value").asString(""));
+        return value.as(item.path("content_type").asString(""));
     }
 
     static void put(ObjectNode into, Value value) {

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.bind.ValueEncoder;
 import dev.parley.client.bind.VerbatimJson;
@@ -11,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A group of members that are alive right now. Nodes share it by gossip, so it works without a majority, and two nodes can briefly
@@ -59,7 +59,7 @@ public final class GroupClient {
     private Map<String, JsonNode> read() {
         Map<String, JsonNode> members = new TreeMap<>();
         for (JsonNode member : send(nodes, ClientRequest.get(path())).json().path("members")) {
-            members.put(member.path("member").asText(), member.path("data"));
+            members.put(member.path("member").asString(""), member.path("data"));
         }
         return members;
     }

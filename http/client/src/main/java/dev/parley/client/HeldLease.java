@@ -31,7 +31,7 @@ public final class HeldLease implements AutoCloseable {
         String id = nodes.send(ClientRequest.post("/v1/leases", body))
                 .json()
                 .path("id")
-                .asText();
+                .asString("");
         var renewer = new LeaseRenewer(nodes.failover(), id, ttl, "");
         renewer.renewedAt(sent);
         if (renewer.timeLeft().compareTo(ttl.dividedBy(2)) < 0) {

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.client.failover.LockWaiter;
@@ -8,6 +7,7 @@ import dev.parley.client.failover.RequestFailure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A lock that this program holds, or an election that it leads. It is kept alive until it is closed, or until no node could be reached for
@@ -71,7 +71,7 @@ public final class HeldLock implements AutoCloseable {
             LockWaiter.Grant grant = waiter.hold(wait);
             grant.lease().start(ttl.dividedBy(4), ttl.dividedBy(10));
             return Optional.of(new HeldLock(
-                    nodes, kind, name, grant.json().path("token").asLong(), new HeldLease(nodes, grant.lease())));
+                    nodes, kind, name, grant.json().path("token").asLong(0), new HeldLease(nodes, grant.lease())));
         } catch (RequestFailure failure) {
             if (failure.is("lock-held") || LeaseRenewer.hasEnded(failure)) {
                 return Optional.empty();

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.NodeTransport;
@@ -25,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
+import tools.jackson.databind.JsonNode;
 
 /** Sends the Java client's requests with {@link HttpClient}, which keeps connections open for later requests. */
 final class HttpClientTransport implements NodeTransport {

@@ -89,7 +89,7 @@ public final class KeyClient {
         return write(ClientRequest.write("DELETE", "/v1/kv?" + query(keys)))
                 .json()
                 .path("deleted")
-                .asLong();
+                .asLong(0);
     }
 
     /** The first page of a list. */
@@ -108,9 +108,9 @@ public final class KeyClient {
         return new EntryPage(
                 keys,
                 EntryJson.entries(answer.path("items")),
-                answer.path("revision").asLong(),
-                Optional.of(answer.path("next").asText(""))
-                        .filter(next -> answer.path("more").asBoolean()));
+                answer.path("revision").asLong(0),
+                Optional.of(answer.path("next").asString(""))
+                        .filter(next -> answer.path("more").asBoolean(false)));
     }
 
     /** All entries at one revision. Pages are read as the stream needs them. */
@@ -173,7 +173,7 @@ public final class KeyClient {
         } catch (ParleyException refused) {
             if (refused.type().equals("precondition-failed")) {
                 return new ConditionalWrite.Refused(
-                        refused.problem().path("revision").asLong());
+                        refused.problem().path("revision").asLong(0));
             }
             throw refused;
         }

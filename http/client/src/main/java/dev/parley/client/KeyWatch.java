@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.ChangeFeed;
 import dev.parley.client.failover.RequestFailure;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The changes of some keys as they happen: each revision once, in order, also when a node dies and another one goes on.
@@ -74,15 +74,15 @@ public final class KeyWatch implements Iterable<WatchEvent>, AutoCloseable {
 
     private static WatchEvent event(JsonNode json) {
         if (json.has("compacted_revision")) {
-            return new WatchEvent.Compacted(json.get("compacted_revision").asLong());
+            return new WatchEvent.Compacted(json.get("compacted_revision").asLong(0));
         }
         List<KeyChange> changes = new ArrayList<>();
         for (JsonNode event : json.path("events")) {
             changes.add(
-                    event.path("type").asText().equals("put")
+                    event.path("type").asString("").equals("put")
                             ? new KeyChange.Stored(EntryJson.entry(event))
-                            : new KeyChange.Deleted(event.path("key").asText()));
+                            : new KeyChange.Deleted(event.path("key").asString("")));
         }
-        return new WatchEvent.Changed(json.path("revision").asLong(), changes);
+        return new WatchEvent.Changed(json.path("revision").asLong(0), changes);
     }
 }

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.bind.DottedNames;
 import dev.parley.client.bind.FlatLayers;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Follows one name in the layers of an application with a long poll.
@@ -87,10 +87,10 @@ final class LayersSource implements BindingSource {
     /** @param sameValues reads what the reply has, once it is given a form and the revision */
     private BoundState state(NodeReply reply, ClientRequest sameValues, Duration timeout) {
         JsonNode layers = reply.json();
-        long revision = layers.path("revision").asLong();
+        long revision = layers.path("revision").asLong(0);
         Map<String, String> versions = new HashMap<>();
         for (JsonNode layer : layers.path("layers")) {
-            versions.put(layer.path("prefix").asText(), version(layer.path("entries")));
+            versions.put(layer.path("prefix").asString(""), version(layer.path("entries")));
         }
         if (type == PropertyLayers.class) {
             JsonNode stored = layers.path("layers");
@@ -145,7 +145,7 @@ final class LayersSource implements BindingSource {
     private static List<String> texts(Iterable<JsonNode> values) {
         List<String> texts = new ArrayList<>();
         for (JsonNode value : values) {
-            texts.addAll(value.isTextual() ? List.of(value.asText()) : texts(value));
+            texts.addAll(value.isString() ? List.of(value.asString("")) : texts(value));
         }
         return texts;
     }

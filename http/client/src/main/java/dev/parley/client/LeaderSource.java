@@ -2,12 +2,12 @@ package dev.parley.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.Failover;
 import dev.parley.client.failover.SseConnection;
 import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Follows the value of an election's leader. Each stream begins with the current leader, so a new stream needs no position. */
 final class LeaderSource implements LiveValue.Source<Optional<String>> {
@@ -29,7 +29,7 @@ final class LeaderSource implements LiveValue.Source<Optional<String>> {
 
     private static Optional<String> leaderIn(JsonNode election) {
         JsonNode leader = election.path("leader");
-        return leader.isObject() ? Optional.of(leader.path("value").asText()) : Optional.empty();
+        return leader.isObject() ? Optional.of(leader.path("value").asString("")) : Optional.empty();
     }
 
     @Override

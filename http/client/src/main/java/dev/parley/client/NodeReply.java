@@ -1,16 +1,19 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.failover.NodeResponse;
 import java.net.http.HttpHeaders;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What a node answered. */
 record NodeReply(int status, HttpHeaders headers, byte[] body) {
-    static final ObjectMapper JSON = JsonMapper.builder().build();
+    static final ObjectMapper JSON = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
 
     /** The body of a success. */
     JsonNode json() {

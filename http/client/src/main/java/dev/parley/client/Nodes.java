@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.ChangeFeed;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.Failover;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
 
 /** Applies the client's settings to {@link Failover}, and turns its failures into {@link ParleyException}. */
 final class Nodes {

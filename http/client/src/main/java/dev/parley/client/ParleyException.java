@@ -1,11 +1,11 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.client.failover.RequestFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** A call that did not succeed, and whether it changed something nevertheless. */
 public final class ParleyException extends RuntimeException {
@@ -89,13 +89,13 @@ public final class ParleyException extends RuntimeException {
      * them. Empty when no node answered.
      */
     public String type() {
-        String type = problem().path("type").asText("");
+        String type = problem().path("type").asString("");
         return type.substring(type.lastIndexOf(':') + 1);
     }
 
     /** The permission for whose lack the request was refused, such as {@code write lock indexer}. */
     public Optional<String> missingPermission() {
-        return Optional.ofNullable(problem().path("missing").textValue());
+        return Optional.ofNullable(problem().path("missing").stringValue(null));
     }
 
     /** Why a value was refused, each as {@code <path>: <rule>}. If a node voted against the value, the rule begins with that node's name. */
@@ -107,7 +107,7 @@ public final class ParleyException extends RuntimeException {
         List<String> violations = new ArrayList<>();
         for (JsonNode error : problem.path("errors")) {
             violations.add(
-                    error.path("field").asText() + ": " + error.path("rule").asText());
+                    error.path("field").asString("") + ": " + error.path("rule").asString(""));
         }
         return List.copyOf(violations);
     }

@@ -1,7 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.config.BoundState;
@@ -23,6 +21,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Follows one path, or all paths below a prefix, with a watch. The revision of a state is the one that last changed its values. */
 final class PathSource implements BindingSource {
@@ -103,7 +103,7 @@ final class PathSource implements BindingSource {
             nodes.send(request, Duration.ZERO, timeout)
                     .json()
                     .path("rollouts")
-                    .forEach(id -> rollouts.add(id.asLong()));
+                    .forEach(id -> rollouts.add(id.asLong(0)));
         } catch (ParleyException failure) {
             // A proxy may not pass this route on. The binding then reports only once.
             if (failure.isUnavailable()
@@ -130,8 +130,8 @@ final class PathSource implements BindingSource {
         SortedMap<String, JsonNode> current = new TreeMap<>();
         long newest = 0;
         for (JsonNode item : items) {
-            current.put(item.path("path").asText(), item.path("value"));
-            newest = Math.max(newest, item.path("mod_revision").asLong());
+            current.put(item.path("path").asString(""), item.path("value"));
+            newest = Math.max(newest, item.path("mod_revision").asLong(0));
         }
         // The items do not show the revision of a deletion, so an unchanged state keeps the revision that is already
         // known.
@@ -168,12 +168,12 @@ final class PathSource implements BindingSource {
 
     /** @return the revision of the change */
     private long apply(JsonNode change) {
-        revision = change.path("revision").asLong();
+        revision = change.path("revision").asLong(0);
         for (JsonNode event : change.path("events")) {
-            if (event.path("type").asText().equals("delete")) {
-                values.remove(event.path("path").asText());
+            if (event.path("type").asString("").equals("delete")) {
+                values.remove(event.path("path").asString(""));
             } else {
-                values.put(event.path("path").asText(), event.path("value"));
+                values.put(event.path("path").asString(""), event.path("value"));
             }
         }
         return revision;

@@ -1,12 +1,12 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.bind.ValueEncoder;
 import dev.parley.client.failover.ClientRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** The singletons that the cluster itself runs and supervises on its nodes. Get one from {@link ParleyClient#processes}. */
 public final class ProcessClient {
@@ -20,27 +20,27 @@ public final class ProcessClient {
 
         /** One of {@code pending}, {@code starting}, {@code running}, {@code stopping}, {@code stopped}, {@code failed} and {@code orphaned}. */
         public String state() {
-            return json.path("state").asText();
+            return json.path("state").asString("");
         }
 
         /** The node on which the singleton has been placed. */
         public Optional<String> node() {
-            return Optional.ofNullable(json.path("node").textValue());
+            return Optional.ofNullable(json.path("node").stringValue(null));
         }
 
         /** The fencing token of that placement. */
         public OptionalLong token() {
-            return json.hasNonNull("token") ? OptionalLong.of(json.path("token").asLong()) : OptionalLong.empty();
+            return json.hasNonNull("token") ? OptionalLong.of(json.path("token").asLong(0)) : OptionalLong.empty();
         }
 
         /** Why the singleton needs attention, if it does. */
         public Optional<String> warning() {
-            return Optional.ofNullable(json.path("warning").textValue());
+            return Optional.ofNullable(json.path("warning").stringValue(null));
         }
 
         @Override
         public String toString() {
-            return json.path("name").asText() + " is " + state()
+            return json.path("name").asString("") + " is " + state()
                     + node().map(node -> " on " + node).orElse("");
         }
     }

@@ -1,7 +1,5 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.ClientRequest;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -12,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decides which instance does a run of a job. The libraries of all languages share one key per job:
@@ -37,11 +37,11 @@ final class RunClaims {
      */
     record Reading(Instant now, long revision, ObjectNode last) {
         long startSeconds() {
-            return last.path("start").asLong();
+            return last.path("start").asLong(0);
         }
 
         String state() {
-            return last.path("state").asText();
+            return last.path("state").asString("");
         }
 
         boolean isUnclaimed(Instant start) {
@@ -111,9 +111,9 @@ final class RunClaims {
         if (reading.isUnclaimed(start)) {
             claim = write(reading.revision(), newRun(reading, start, next), term);
         } else if (reading.startSeconds() == start.getEpochSecond()
-                && reading.last().path("claim").asText().equals(claimId)) {
+                && reading.last().path("claim").asString("").equals(claimId)) {
             // A node considers a run dead if its term has ended, so the key must name the current term.
-            claim = reading.last().path("term").asLong() == term.token()
+            claim = reading.last().path("term").asLong(0) == term.token()
                     ? Optional.of(new Claim(reading.revision(), reading.last()))
                     : write(reading.revision(), reading.last(), term);
         }

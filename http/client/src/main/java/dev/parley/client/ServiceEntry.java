@@ -57,7 +57,7 @@ final class ServiceEntry implements BackgroundLoop.Activity {
         NodeReply reply = nodes.send(request);
         inDoubt = Optional.empty();
         var granted =
-                new LeaseRenewer(nodes.failover(), reply.json().path("lease").asText(), ttl, "");
+                new LeaseRenewer(nodes.failover(), reply.json().path("lease").asString(""), ttl, "");
         granted.renewedAt(sent);
         lease = Optional.of(granted);
     }

@@ -1,12 +1,12 @@
 package dev.parley.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.TransactionResult.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes transactions and reads what they did. */
 final class TransactionJson {
@@ -73,7 +73,9 @@ final class TransactionJson {
         List<Result> results = new ArrayList<>();
         answer.path("results").forEach(result -> results.add(result(result)));
         return new TransactionResult(
-                answer.path("succeeded").asBoolean(), answer.path("revision").asLong(), results);
+                answer.path("succeeded").asBoolean(false),
+                answer.path("revision").asLong(0),
+                results);
     }
 
     private static Result result(JsonNode result) {
@@ -82,12 +84,12 @@ final class TransactionJson {
             return new Result.Found(item.isObject() ? Optional.of(EntryJson.entry(item)) : Optional.empty());
         }
         if (result.has("delete")) {
-            return new Result.Deleted(result.get("delete").path("deleted").asLong());
+            return new Result.Deleted(result.get("delete").path("deleted").asLong(0));
         }
         if (result.has("range")) {
             JsonNode range = result.get("range");
             return new Result.Listed(
-                    EntryJson.entries(range.path("items")), range.path("more").asBoolean());
+                    EntryJson.entries(range.path("items")), range.path("more").asBoolean(false));
         }
         return new Result.Stored();
     }

@@ -188,7 +188,7 @@ final class ConsoleDeveloperBrowserTest {
         click("Finish");
         assertThat(dialog()).hasCount(0);
         assertEquals(NEW_PASSWORD, passwordOf("web-2,zone=b"));
-        assertTrue(get("/v1/config/orders/prod/db/password").json().asText().startsWith("parley-sealed:"));
+        assertTrue(get("/v1/config/orders/prod/db/password").json().asString("").startsWith("parley-sealed:"));
     }
 
     private void anEditWarnsOfAPipelineAndSurvivesACancelledPreview() {
@@ -241,7 +241,7 @@ final class ConsoleDeveloperBrowserTest {
                 get("/v1/config/orders/staging/api").body().strip());
         assertEquals("\"15\"", get("/v1/config/orders/prod/api/version").body().strip());
         assertEquals(
-                "<b>hi</b>", get("/v1/config/orders/staging/%3Ci%3Enote").json().asText());
+                "<b>hi</b>", get("/v1/config/orders/staging/%3Ci%3Enote").json().asString(""));
     }
 
     private void aDraftOverwritesNothingUnseenAndSurvivesRefusals() {
@@ -293,7 +293,7 @@ final class ConsoleDeveloperBrowserTest {
                 get("/v1/config-apps/orders?profiles=test&secrets=open")
                         .json()
                         .path("tls.private-key")
-                        .asText());
+                        .asString());
     }
 
     private void everyOfferedPageOpens() {
@@ -387,7 +387,7 @@ final class ConsoleDeveloperBrowserTest {
         node.output(
                 "lead",
                 "config review approve "
-                        + get("/v1/config-reviews").json().at("/items/0/id").asText());
+                        + get("/v1/config-reviews").json().at("/items/0/id").asString());
     }
 
     private void assertEffect(String environment, String... cells) {
@@ -400,7 +400,7 @@ final class ConsoleDeveloperBrowserTest {
         return get(PROD + "&secrets=open&client=" + client)
                 .json()
                 .path("db.password")
-                .asText();
+                .asString();
     }
 
     private HttpReply get(String target) {

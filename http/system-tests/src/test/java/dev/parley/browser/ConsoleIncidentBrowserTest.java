@@ -116,10 +116,10 @@ final class ConsoleIncidentBrowserTest {
         confirm("Publish");
         assertEquals(
                 "\"a\" or \"b\"",
-                send("GET", "/v1/config/orders/prod/db", "").json().path("host").asText());
+                send("GET", "/v1/config/orders/prod/db", "").json().path("host").asString());
         assertEquals(
                 "\"45s\"",
-                send("GET", "/v1/config/orders/prod/timeout", "").json().asText());
+                send("GET", "/v1/config/orders/prod/timeout", "").json().asString(""));
         visit("services?service=orders");
         assertThat(editor("timeout")).hasValue("\"\\\"45s\\\"\"");
     }
@@ -152,7 +152,7 @@ final class ConsoleIncidentBrowserTest {
                         send("GET", "/v1/config-rollouts/" + id, "")
                                 .json()
                                 .path("cause")
-                                .asText()));
+                                .asString()));
         visit("config?view=rollouts&rollout=" + id);
         assertThat(page.getByLabel("Targets, table")).containsText("mailliveuntried");
         click("Continue…");
@@ -191,7 +191,7 @@ final class ConsoleIncidentBrowserTest {
     }
 
     private String startRollout(String body) {
-        return send("POST", "/v1/config-rollouts", body).json().required("id").asText();
+        return send("POST", "/v1/config-rollouts", body).json().required("id").asString();
     }
 
     private String production() {

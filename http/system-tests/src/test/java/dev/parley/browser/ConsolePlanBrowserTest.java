@@ -3,7 +3,6 @@ package dev.parley.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Makes each change in the console of one node and with a command on a second node, and compares the releases. */
 @Tag("extended")
@@ -74,7 +74,7 @@ final class ConsolePlanBrowserTest {
                     .path("items")
                     .valueStream()
                     .filter(item -> item.path("revision").asLong() == revision)
-                    .map(item -> item.path("type").asText() + " " + item.path("path") + " " + item.path("value"))
+                    .map(item -> item.path("type").asString() + " " + item.path("path") + " " + item.path("value"))
                     .toList();
         }
 
@@ -89,11 +89,11 @@ final class ConsolePlanBrowserTest {
                             "{\"changes\":" + changes + ",\"stages\":[{\"percent\":50,\"for\":\"1h\"}]}")
                     .json()
                     .required("id")
-                    .asText();
+                    .asString();
         }
 
         String stateOf(String rollout) {
-            return get("/v1/config-rollouts/" + rollout).path("state").asText();
+            return get("/v1/config-rollouts/" + rollout).path("state").asString();
         }
     }
 

@@ -138,7 +138,7 @@ final class ConsoleReviewBrowserTest {
                         {"schemas":[{"prefix":"limits/","schema":{"title":"<b>any</b>"}}]}""", admin)
                 .json()
                 .required("id")
-                .asText();
+                .asString();
         visit("view=reviews&review=" + id);
         assertThat(page.getByLabel("Reviews to approve, table")).containsText("the schema of limits/");
         assertThat(page.getByLabel("Schemas, table").getByRole(AriaRole.CELL))

@@ -173,7 +173,7 @@ final class ConsoleServiceBrowserTest {
     private void aStoppedRolloutIsOneLineAndCanBeDismissed() {
         String id =
                 send("POST", "/v1/config-rollouts", """
-                {"changes":[{"path":"orders/staging/timeout","value":1}],"stages":[{"percent":100,"for":"1h"}]}""").json().required("id").asText();
+                {"changes":[{"path":"orders/staging/timeout","value":1}],"stages":[{"percent":100,"for":"1h"}]}""").json().required("id").asString();
         long revision = send("GET", "/v1/config/orders/staging/timeout?client=web-3", "")
                 .revision();
         send("POST", "/v1/config-acks", """

@@ -72,7 +72,7 @@ final class Keycloak implements AutoCloseable {
                 "-dgrant_type=client_credentials");
         return SharedJson.read(response.getBytes(StandardCharsets.UTF_8))
                 .path("access_token")
-                .asText();
+                .asString();
     }
 
     /** Returns the path of the new user, for {@link #administer}. */

@@ -1,6 +1,5 @@
 package dev.parley.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -17,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import tools.jackson.databind.JsonNode;
 
 /** A service outside of the cluster that processes of kind {@code callback} and {@code cron} call. */
 final class CalledService implements AutoCloseable {
@@ -46,13 +46,13 @@ final class CalledService implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         JsonNode call = Endpoint.JSON.readTree(exchange.getRequestBody());
         String answer =
-                switch (call.path("action").asText()) {
+                switch (call.path("action").asString()) {
                     case "start" -> "{\"lease\":\"" + granted() + "\"}";
                     case "stop" ->
                         "{\"state_base64\":\""
                                 + Base64.getEncoder()
                                         .encodeToString(
-                                                call.path("token").asText().getBytes(StandardCharsets.UTF_8))
+                                                call.path("token").asString().getBytes(StandardCharsets.UTF_8))
                                 + "\"}";
                     default -> "{}";
                 };
@@ -72,7 +72,7 @@ final class CalledService implements AutoCloseable {
                     .readTree(http.send(request, HttpResponse.BodyHandlers.ofString())
                             .body())
                     .path("id")
-                    .asText();
+                    .asString();
             return lease;
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
@@ -87,7 +87,7 @@ final class CalledService implements AutoCloseable {
     /** In the order in which they were answered. */
     List<JsonNode> calls(String action) {
         return calls.stream()
-                .filter(call -> call.path("action").asText().equals(action))
+                .filter(call -> call.path("action").asString().equals(action))
                 .toList();
     }
 

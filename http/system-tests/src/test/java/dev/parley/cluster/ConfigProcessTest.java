@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
@@ -33,6 +31,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Three nodes that agree on their configuration. */
 @Tag("extended")
@@ -81,7 +81,7 @@ final class ConfigProcessTest {
             Reply all = send("PUT", 0, "/v1/config/a?quorum=all&applied=all&timeout=20s", "1");
             assertEquals(201, all.status(), all::toString);
             for (String node : List.of("n1", "n2", "n3")) {
-                assertEquals("ack", all.json().at("/votes/" + node + "/vote").asText(), all::toString);
+                assertEquals("ack", all.json().at("/votes/" + node + "/vote").asString(), all::toString);
                 assertTrue(all.json().at("/applied/" + node).has("after_ms"), all::toString);
             }
             for (int round = 0; round < 50; round++) {
@@ -105,7 +105,7 @@ final class ConfigProcessTest {
             assertEquals("[\"n3\"]", pending.json().get("pending").toString());
             Reply refused = send("PUT", 0, "/v1/config/a?quorum=all&timeout=1s", "102");
             assertEquals(503, refused.status(), refused::toString);
-            assertEquals("not-applied", refused.json().get("outcome").asText());
+            assertEquals("not-applied", refused.json().get("outcome").asString());
             cluster.kill(2);
             int status = send("PUT", 0, "/v1/config/a?timeout=2s", "103").status();
             assertTrue(status == 503 || status == 504, "a minority was answered " + status);
@@ -170,7 +170,7 @@ final class ConfigProcessTest {
             assertEquals(503, send("GET", 1, "/readyz", "").status());
             Reply refused = send("PUT", 1, "/v1/config/a?timeout=1s", "8");
             assertEquals(503, refused.status(), refused::toString);
-            assertEquals("not-applied", refused.json().get("outcome").asText());
+            assertEquals("not-applied", refused.json().get("outcome").asString());
             assertFalse(alone.node(2).end().isDone());
         }
     }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
@@ -28,6 +26,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 @Tag("extended")
 final class ControlProcessTest {
@@ -55,7 +56,7 @@ final class ControlProcessTest {
         KvClient.Answer answer = client.get(port, path);
         try {
             return answer.status() == 200 ? Endpoint.JSON.readTree(answer.body()) : MissingNode.getInstance();
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw new AssertionError(answer.body(), malformed);
         }
     }
@@ -79,10 +80,11 @@ final class ControlProcessTest {
     private List<String> clusterEvents(int port) {
         List<String> events = new ArrayList<>();
         for (JsonNode event : json(port, "/v1/events?limit=1000").path("events")) {
-            if (event.path("scope").asText().equals("cluster")) {
-                events.add(event.path("id").asText() + " " + event.path("name").asText() + " "
-                        + event.path("node").asText() + " "
-                        + event.at("/data/reason").asText());
+            if (event.path("scope").asString().equals("cluster")) {
+                events.add(
+                        event.path("id").asString() + " " + event.path("name").asString() + " "
+                                + event.path("node").asString() + " "
+                                + event.at("/data/reason").asString());
             }
         }
         return events;
@@ -91,8 +93,8 @@ final class ControlProcessTest {
     private Set<String> ready(int port) {
         Set<String> ready = new TreeSet<>();
         for (JsonNode member : json(port, "/v1/members").path("members")) {
-            if (member.path("state").asText().equals("ready")) {
-                ready.add(member.path("id").asText());
+            if (member.path("state").asString().equals("ready")) {
+                ready.add(member.path("id").asString());
             }
         }
         return ready;
@@ -110,17 +112,19 @@ final class ControlProcessTest {
             ParleyProcess.await("three members at " + at, () -> ready(at).equals(Set.of("n1", "n2", "n3")));
             ParleyProcess.await(
                     "health at " + at,
-                    () -> json(at, "/v1/health").path("status").asText().equals("healthy"));
+                    () -> json(at, "/v1/health").path("status").asString().equals("healthy"));
             ParleyProcess.await(
                     "system at " + at,
-                    () -> json(at, "/v1/system").path("status").asText().equals("ready"));
+                    () -> json(at, "/v1/system").path("status").asString().equals("ready"));
         }
         JsonNode leader = json(port, "/v1/leader");
         assertEquals(204, post(port + 1, "/v1/leader:resign"));
         ParleyProcess.await("another leader", () -> {
             JsonNode now = json(port + 2, "/v1/leader");
             return now.has("leader")
-                    && !now.path("leader").asText().equals(leader.path("leader").asText());
+                    && !now.path("leader")
+                            .asString()
+                            .equals(leader.path("leader").asString());
         });
         assertTrue(json(port, "/v1/leader").path("epoch").asLong()
                 > leader.path("epoch").asLong());
@@ -156,7 +160,7 @@ final class ControlProcessTest {
                         .filter(event -> event.contains("node_left n3 expired"))
                         .count(),
                 events.toString());
-        assertEquals("degraded", json(port, "/v1/health").path("status").asText());
+        assertEquals("degraded", json(port, "/v1/health").path("status").asString());
         // The nodes in this JVM write to the log of the one that started last.
         assertTrue(Files.readAllLines(cluster.data(2).resolve("parley.log")).stream()
                 .anyMatch(line -> line.contains("event=node_left") && line.contains("about=n3")));
@@ -171,18 +175,19 @@ final class ControlProcessTest {
         first.awaitLine(line -> line.startsWith("try"));
         ParleyProcess.await("membership", () -> ready(port).equals(Set.of("dev")));
         ParleyProcess.await(
-                "system", () -> json(port, "/v1/system").path("status").asText().equals("ready"));
+                "system",
+                () -> json(port, "/v1/system").path("status").asString().equals("ready"));
         JsonNode before = json(port, "/v1/members/dev");
-        assertEquals("a", before.at("/labels/zone").asText());
+        assertEquals("a", before.at("/labels/zone").asString());
         List<String> names =
-                json(port, "/v1/events?category=system").path("events").findValuesAsText("name");
+                json(port, "/v1/events?category=system").path("events").findValuesAsString("name");
         assertEquals("initialization_started", names.getFirst());
         assertEquals(
                 List.of("subsystem_starting"),
                 names.subList(1, 6).stream().distinct().toList());
         assertEquals("system_ready", names.getLast());
         List<String> expected = new ArrayList<>();
-        json(port, "/v1/system").path("ready").forEach(part -> expected.add(part.asText()));
+        json(port, "/v1/system").path("ready").forEach(part -> expected.add(part.asString("")));
         assertTrue(
                 expected.containsAll(List.of("persistence", "notification", "store", "cluster", "gateway")),
                 expected.toString());
@@ -192,8 +197,8 @@ final class ControlProcessTest {
         start(dev).awaitLine(line -> line.startsWith("try"));
         ParleyProcess.await("membership", () -> ready(port).equals(Set.of("dev")));
         assertNotEquals(
-                before.path("incarnation").asText(),
-                json(port, "/v1/members/dev").path("incarnation").asText());
+                before.path("incarnation").asString(),
+                json(port, "/v1/members/dev").path("incarnation").asString());
         ParleyProcess.await(
                 "two joins",
                 () -> clusterEvents(port).stream()

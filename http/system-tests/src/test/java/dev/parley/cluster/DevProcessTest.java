@@ -55,7 +55,7 @@ final class DevProcessTest {
             assertEquals("hello", client.value(port, "greeting"));
             aSecondProcessOnTheSameDirectoryIsRefusedInOneSentence(dev, port);
             for (String line : Files.readAllLines(directory.resolve("x.log"))) {
-                assertEquals("dev", Endpoint.JSON.readTree(line).path("node").asText());
+                assertEquals("dev", Endpoint.JSON.readTree(line).path("node").asString());
             }
         }
         List<String> log = Files.readAllLines(directory.resolve("data/dev/parley.log"));

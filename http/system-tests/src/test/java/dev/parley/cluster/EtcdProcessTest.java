@@ -3,7 +3,6 @@ package dev.parley.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Moving between Parley and a real etcd, which must be installed with its command line. */
 @Tag("extended")
@@ -122,7 +122,7 @@ final class EtcdProcessTest {
         assertEquals(leases(parley), leases(etcd));
         assertTrue(etcdctl("--endpoints", etcd, "lease", "timetolive", lease, "--keys")
                 .contains("attached keys([leased])"));
-        String revision = before.at("/header/revision").asText();
+        String revision = before.at("/header/revision").asString();
         assertEquals("a\nfirst\n", etcdctl("--endpoints", etcd, "get", "a", "--rev=" + revision));
         try (Stream<Path> left = Files.list(directory.resolve("parley"))) {
             assertTrue(left.noneMatch(file -> file.toString().endsWith(".partial")));

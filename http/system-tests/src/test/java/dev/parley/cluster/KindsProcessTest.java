@@ -3,8 +3,6 @@ package dev.parley.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -27,6 +25,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** The kinds of processes on three real nodes, one cluster for all of them, because starting one is what takes the time. */
 @Tag("extended")
@@ -63,18 +63,14 @@ final class KindsProcessTest {
     }
 
     private JsonNode json(int node, String path) {
-        try {
-            HttpResponse<String> answer = send("GET", node, path, "");
-            return answer.statusCode() == 200 ? Endpoint.JSON.readTree(answer.body()) : MissingNode.getInstance();
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        HttpResponse<String> answer = send("GET", node, path, "");
+        return answer.statusCode() == 200 ? Endpoint.JSON.readTree(answer.body()) : MissingNode.getInstance();
     }
 
     private JsonNode awaitState(String name, String state) {
         ParleyProcess.await(
                 name + " is " + state,
-                () -> process(1, name).path("state").asText().equals(state));
+                () -> process(1, name).path("state").asString().equals(state));
         return process(1, name);
     }
 
@@ -150,7 +146,7 @@ final class KindsProcessTest {
         JsonNode failed = awaitState("crash", "failed");
         int restarts = failed.path("restarts").asInt();
         assertTrue(restarts <= RESTARTS && Files.readAllLines(starts).size() > RESTARTS, failed::toString);
-        assertTrue(failed.path("last_failure").asText().contains("exit status 3"), failed::toString);
+        assertTrue(failed.path("last_failure").asString().contains("exit status 3"), failed::toString);
         assertEquals(restarts + 1, startsOfLastPlacement(starts));
         // Neither program nor guard is left, so there is nothing that could use a processor.
         for (String node : List.of("n1", "n2", "n3")) {
@@ -167,7 +163,7 @@ final class KindsProcessTest {
         register("say", "command", "{\"command\":\"say\",\"parameters\":{\"word\":\"good $HOME\"}}", "");
         JsonNode running = awaitState("say", "running");
         awaitSaid(3, "say", "good $HOME for " + running.path("token").asLong());
-        ProcessHandle node = cluster.node(running.path("node").asText());
+        ProcessHandle node = cluster.node(running.path("node").asString());
         assertTrue(node.descendants().count() >= 2, "a guard and a program");
         assertEquals(204, send("DELETE", 3, "/v1/processes/say", "").statusCode());
         ParleyProcess.await(
@@ -193,8 +189,8 @@ final class KindsProcessTest {
         assertTrue(moved.path("token").asLong() > first.path("token").asLong(), moved::toString);
         assertTrue(!moved.path("node").equals(first.path("node")), moved::toString);
         String state =
-                new String(Base64.getDecoder().decode(moved.path("state_base64").asText()), StandardCharsets.UTF_8);
-        assertEquals(second.path("token").asText(), state, "what the former instance handed over");
+                new String(Base64.getDecoder().decode(moved.path("state_base64").asString()), StandardCharsets.UTF_8);
+        assertEquals(second.path("token").asString(), state, "what the former instance handed over");
         assertEquals(204, send("DELETE", 1, "/v1/processes/called", "").statusCode());
     }
 
@@ -202,22 +198,24 @@ final class KindsProcessTest {
         register("tick", "cron", "{\"schedule\":\"* * * * * *\",\"url\":\"" + service.url() + "\"}", "");
         ParleyProcess.await("some ticks", () -> service.calls("tick").size() >= 3);
         // The service has its leases from the first node.
-        if (process(1, "tick").path("node").asText().equals("n1")) {
+        if (process(1, "tick").path("node").asString().equals("n1")) {
             assertEquals(202, send("POST", 1, "/v1/processes/tick:migrate", "").statusCode());
-            ParleyProcess.await(
-                    "it ticks elsewhere",
-                    () -> !service.calls("tick").getLast().path("node").asText().equals("n1"));
+            ParleyProcess.await("it ticks elsewhere", () -> !service.calls("tick")
+                    .getLast()
+                    .path("node")
+                    .asString()
+                    .equals("n1"));
         }
-        String dead = process(1, "tick").path("node").asText();
+        String dead = process(1, "tick").path("node").asString();
         cluster.kill(dead);
         ParleyProcess.await(
                 "it ticks on another node",
-                () -> !service.calls("tick").getLast().path("node").asText().equals(dead));
+                () -> !service.calls("tick").getLast().path("node").asString().equals(dead));
         int before = service.calls("tick").size();
         ParleyProcess.await("it goes on", () -> service.calls("tick").size() >= before + 3);
         Set<String> ticks = new HashSet<>();
         for (JsonNode call : service.calls("tick")) {
-            assertTrue(ticks.add(call.path("tick").asText()), "twice: " + call);
+            assertTrue(ticks.add(call.path("tick").asString()), "twice: " + call);
         }
     }
 }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.fixture.TestCluster;
 import dev.parley.store.Tier;
 import java.net.URI;
@@ -33,6 +31,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Changes of the configuration that meet in a cluster of three nodes. */
 @Tag("slow")
@@ -139,7 +139,7 @@ final class ParallelChangesTest {
             List<ServiceModel> states = replay(GOOD.with(broken), calls);
             // A refusal has no commit, so it may take any place in the order.
             for (Call call : calls) {
-                String type = call.reply().body().path("type").asText();
+                String type = call.reply().body().path("type").asString();
                 assertTrue(
                         call.reply().succeeded()
                                 || states.stream()

@@ -1,7 +1,5 @@
 package dev.parley.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * The settings of a node in the three forms in which it takes them.
@@ -82,10 +82,10 @@ record SettingsForms(String yaml) {
             found.put(
                     key,
                     StreamSupport.stream(node.spliterator(), false)
-                            .map(JsonNode::asText)
+                            .map(JsonNode::asString)
                             .collect(Collectors.joining(",")));
         } else {
-            found.put(key, node.asText());
+            found.put(key, node.asString(""));
         }
     }
 }

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
@@ -30,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Gives nodes settings that all differ from the defaults, and looks from outside whether they have taken effect. */
 @Tag("extended")
@@ -115,11 +115,11 @@ class SettingsProcessTest {
         Map<String, String> values = settings.byKey();
         String url = values.get("http.advertise-url");
         JsonNode status = JSON.readTree(ask("GET", url + "/v1/status", "").body());
-        assertEquals("n7", status.at("/node").asText());
-        assertEquals(cluster, status.at("/cluster").asText());
-        assertEquals(zookeeper, status.at("/zookeeper/mode").asText());
+        assertEquals("n7", status.at("/node").asString());
+        assertEquals(cluster, status.at("/cluster").asString());
+        assertEquals(zookeeper, status.at("/zookeeper/mode").asString());
         JsonNode member = JSON.readTree(ask("GET", url + "/v1/members/n7", "").body());
-        assertEquals(url, member.at("/url").asText());
+        assertEquals(url, member.at("/url").asString());
         assertEquals(JSON.valueToTree(Map.of("zone", "a", "disk", "ssd")), member.at("/labels"));
         assertTrue(Files.isDirectory(Path.of(values.get("data.directory"), "tables")));
         assertTrue(Files.readString(Path.of(values.get("logging.file"))).startsWith("{"));

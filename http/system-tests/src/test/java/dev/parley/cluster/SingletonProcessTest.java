@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -28,6 +26,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Three nodes, one cluster for all of it, because starting one is what takes the time. */
 @Tag("extended")
@@ -94,7 +95,7 @@ final class SingletonProcessTest {
         Map<String, String> owners = new HashMap<>();
         for (JsonNode item :
                 json(port, "/v1/processes?state=running&limit=1000").path("items")) {
-            owners.put(item.path("name").asText(), item.path("node").asText());
+            owners.put(item.path("name").asString(), item.path("node").asString());
         }
         return owners;
     }
@@ -102,7 +103,7 @@ final class SingletonProcessTest {
     private static JsonNode read(String json) {
         try {
             return Endpoint.JSON.readTree(json);
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw new AssertionError(json, malformed);
         }
     }
@@ -161,7 +162,7 @@ final class SingletonProcessTest {
             assertTrue(answer.statusCode() == 201 || answer.statusCode() == 200, answer.body());
             created += answer.statusCode() == 201 ? 1 : 0;
             JsonNode json = read(answer.body());
-            owners.add(json.path("node").asText() + " " + json.path("token").asLong());
+            owners.add(json.path("node").asString() + " " + json.path("token").asLong());
         }
         assertEquals(1, created);
         assertEquals(1, owners.size(), owners.toString());
@@ -172,7 +173,7 @@ final class SingletonProcessTest {
         assertEquals(202, post(port + 1, "/v1/processes/one:migrate").statusCode());
         ParleyProcess.await("it runs elsewhere", () -> {
             JsonNode now = json(port + 2, "/v1/processes/one");
-            return now.path("state").asText().equals("running")
+            return now.path("state").asString().equals("running")
                     && now.path("token").asLong() > before.path("token").asLong();
         });
         assertNotEquals(before.path("node"), json(port, "/v1/processes/one").path("node"));
@@ -185,7 +186,7 @@ final class SingletonProcessTest {
                 json(port, "/v1/history/beats%2F" + name + "?limit=1000").path("items");
         assertTrue(items.size() > 0, name + " never beat");
         for (JsonNode item : items) {
-            long token = read(item.path("value").asText()).path("token").asLong();
+            long token = read(item.path("value").asString()).path("token").asLong();
             assertTrue(token <= newer, name + " beat with " + token + " after " + newer);
             newer = token;
         }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Changes the voters of a cluster that runs in this process, while a client writes through one node and reads through another. */
 @Tag("extended")
@@ -235,7 +235,7 @@ final class VoterChangeTest {
             List<String> voters = new ArrayList<>();
             for (JsonNode member : json(through, "/v1/members?all=true").path("members")) {
                 if (member.path("voter").asBoolean()) {
-                    voters.add(member.path("id").asText());
+                    voters.add(member.path("id").asString());
                 }
             }
             JsonNode count = json(through, "/v1/status").path("voters");

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What was acknowledged outlives the cluster, by way of a backup or of the tables of one node. */
 @Tag("extended")
@@ -125,8 +125,8 @@ final class BackupProcessTest {
         assertTrue(first > revision + GAP, "begins at " + first);
         client.put(port, "a", "third");
         assertEquals(first + 1, newestAt(port));
-        assertTrue(json(port, "/v1/status").path("cluster").asText().startsWith("parley-"));
-        assertEquals(List.of("dev"), json(port, "/v1/members").path("members").findValuesAsText("id"));
+        assertTrue(json(port, "/v1/status").path("cluster").asString().startsWith("parley-"));
+        assertEquals(List.of("dev"), json(port, "/v1/members").path("members").findValuesAsString("id"));
     }
 
     private long newestAt(int onPort) {

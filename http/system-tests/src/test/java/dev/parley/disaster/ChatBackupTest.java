@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The commands take the chat from a real node to a restored one. */
 @Tag("slow")
@@ -50,14 +50,14 @@ final class ChatBackupTest {
         post("lobby", "second");
         JsonNode backedUp = read("lobby", "").path("messages");
         String file = directory.resolve("full") + " --key-file " + Files.write(directory.resolve("key"), new byte[32]);
-        assertEquals("complete", json("backup --out " + file).path("chat").asText());
-        assertEquals("complete", json("verify " + file).path("chat").asText());
+        assertEquals("complete", json("backup --out " + file).path("chat").asString());
+        assertEquals("complete", json("verify " + file).path("chat").asString());
         Path continuous = directory.resolve("continuous");
         try (CommandRun follower = run("backup --follow " + continuous)) {
             ParleyProcess.await("full backup", () -> follower.errors().contains("verified"));
             post("lobby", "lost");
         }
-        String position = read("lobby", "").path("position").asText();
+        String position = read("lobby", "").path("position").asString();
 
         CommandRun replay = run("restore " + continuous + " --data " + directory.resolve("replayed"));
         assertEquals(0, replay.exitCode(), replay::errors);
@@ -73,9 +73,9 @@ final class ChatBackupTest {
                         .asLong());
         start(Map.of("data.directory", restored.toString()));
         assertEquals(backedUp, read("lobby", "").path("messages"));
-        assertEquals(List.of(), read("private", "").findValuesAsText("text"));
+        assertEquals(List.of(), read("private", "").findValuesAsString("text"));
         post("lobby", "new");
-        assertEquals(List.of("new"), read("lobby", "?after=" + position).findValuesAsText("text"));
+        assertEquals(List.of("new"), read("lobby", "?after=" + position).findValuesAsString("text"));
     }
 
     @Test

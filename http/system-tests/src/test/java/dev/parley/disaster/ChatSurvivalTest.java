@@ -3,7 +3,6 @@ package dev.parley.disaster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A large chat outlives every disk that it was written to, and then the whole cluster. */
 @Tag("extended")
@@ -73,7 +73,7 @@ final class ChatSurvivalTest {
         Set<String> beforeBackup = Set.copyOf(acknowledged);
         awaitAll(1, beforeBackup);
         Path backup = directory.resolve("backup");
-        assertEquals("complete", run("backup --out " + backup).path("chat").asText());
+        assertEquals("complete", run("backup --out " + backup).path("chat").asString());
         isPosting = false;
         poster.join();
         cluster.running().forEach(node -> awaitAll(node, acknowledged));
@@ -182,8 +182,8 @@ final class ChatSurvivalTest {
             var answer = client.get(cluster.port(node), messagesOf(room) + "?limit=1000" + before);
             assertEquals(200, answer.status(), answer::body);
             page = SharedJson.read(answer.body().getBytes(StandardCharsets.UTF_8));
-            texts.addAll(page.findValuesAsText("text"));
-            before = "&before=" + page.at("/messages/0/id").asText();
+            texts.addAll(page.findValuesAsString("text"));
+            before = "&before=" + page.at("/messages/0/id").asString();
         } while (page.path("more").asBoolean());
         return texts;
     }

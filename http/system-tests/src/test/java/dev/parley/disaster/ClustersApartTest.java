@@ -2,14 +2,11 @@ package dev.parley.disaster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.shared.client.Endpoint;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +18,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 @Tag("extended")
 final class ClustersApartTest {
@@ -60,13 +60,13 @@ final class ClustersApartTest {
         KvClient.Answer answer = client.get(port + node, path);
         try {
             return answer.status() == 200 ? Endpoint.JSON.readTree(answer.body()) : MissingNode.getInstance();
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw new AssertionError(answer.body(), malformed);
         }
     }
 
     private static Set<String> texts(JsonNode items, String field) {
-        return new TreeSet<>(items.findValuesAsText(field));
+        return new TreeSet<>(items.findValuesAsString(field));
     }
 
     @Test
@@ -95,7 +95,7 @@ final class ClustersApartTest {
         for (int node = 0; node < members.size(); node++) {
             int each = node;
             ParleyProcess.await("a leader of its own at " + each, () -> members.get(each)
-                    .contains(json(each, "/v1/leader").path("leader").asText()));
+                    .contains(json(each, "/v1/leader").path("leader").asString()));
             // A node can serve requests before the event of its arrival has been recorded.
             ParleyProcess.await("the events of its own nodes at " + each, () -> texts(
                             json(each, "/v1/events?category=cluster"), "node")

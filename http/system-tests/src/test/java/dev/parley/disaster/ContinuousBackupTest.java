@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.fixture.TestCluster;
@@ -42,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The commands of a continuous backup, against nodes that run in this process. */
 @Tag("extended")
@@ -286,7 +286,7 @@ final class ContinuousBackupTest {
                 "a backup of the present",
                 () -> {
                     assertTrue(threads.getFirst().isAlive(), this::followerOutput);
-                    return Instant.parse(status().path("complete_until").asText(Instant.EPOCH.toString()))
+                    return Instant.parse(status().path("complete_until").asString(Instant.EPOCH.toString()))
                             .isAfter(now);
                 },
                 () -> status() + " " + followerOutput());

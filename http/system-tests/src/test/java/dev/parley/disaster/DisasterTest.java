@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.zookeeper.server.EmbeddedConfig;
 import dev.parley.coordination.zookeeper.server.EmbeddedZooKeeper;
 import dev.parley.fixture.KvClient;
@@ -40,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /** Recovers and restores clusters whose nodes run in this process. Their tables are rarely flushed, so recent writes are only in the log. */
 @Tag("extended")
@@ -93,7 +93,7 @@ final class DisasterTest {
         cluster.start(2, peers(2));
         ParleyProcess.await(
                 "a wait for ZooKeeper",
-                () -> status(2).path("waiting_for").asText().contains("no majority"));
+                () -> status(2).path("waiting_for").asString().contains("no majority"));
         cluster.start(1, peers(1));
         cluster.awaitReady(1);
         String reason = cluster.node(2).end().get(ParleyProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -102,7 +102,7 @@ final class DisasterTest {
         assertRefused(4, joined, "replaced");
         assertNothingLost(1);
         assertEquals(
-                List.of("n1"), json(1, "/v1/members?all=true").path("members").findValuesAsText("id"));
+                List.of("n1"), json(1, "/v1/members?all=true").path("members").findValuesAsString("id"));
 
         Files.move(cluster.data(2), directory.resolve("lost"));
         Files.move(cluster.data(3).resolve("tables"), directory.resolve("old-tables"));
@@ -188,7 +188,7 @@ final class DisasterTest {
                 .filter(line -> line.startsWith("{"))
                 .map(line -> SharedJson.read(line.getBytes(StandardCharsets.UTF_8))
                         .at("/put/key")
-                        .asText())
+                        .asString())
                 .toList();
     }
 
@@ -224,10 +224,10 @@ final class DisasterTest {
 
     private void awaitConflict(int stopped, int serving) {
         ParleyProcess.await(
-                "the stop", () -> status(stopped).path("problem").asText().startsWith("history-conflict"));
+                "the stop", () -> status(stopped).path("problem").asString().startsWith("history-conflict"));
         ParleyProcess.await("the alarm", () -> status(serving)
                 .at("/history_conflicts/0/remote/active")
-                .asText()
+                .asString()
                 .equals("false"));
     }
 
@@ -264,7 +264,7 @@ final class DisasterTest {
         cluster.start(3, empty);
 
         awaitThreeVoters(2);
-        assertEquals(clusterId, status(2).path("cluster").asText());
+        assertEquals(clusterId, status(2).path("cluster").asString());
         assertNothingLost(2);
     }
 
@@ -371,7 +371,7 @@ final class DisasterTest {
         assertThrows(RestartRequired.class, () -> cluster.awaitReady(2));
         cluster.start(2, external);
         cluster.awaitReady(2);
-        assertEquals(clusterId, status(2).path("cluster").asText());
+        assertEquals(clusterId, status(2).path("cluster").asString());
         write(2);
         assertNothingLost(1);
         cluster.stopAll();
@@ -534,7 +534,7 @@ final class DisasterTest {
                 "--json");
         return SharedJson.read(printed.getBytes(StandardCharsets.UTF_8))
                 .path("cluster")
-                .asText();
+                .asString();
     }
 
     private static String run(int exitCode, String... words) {

@@ -50,7 +50,7 @@ final class ReleasedClusterTest {
             ReleasedDataClient first = client(cluster, 1);
             ReleasedDataNode.await(
                     "remedy",
-                    () -> first.get("/v1/status").path("waiting_for").asText().contains("without n3; start"));
+                    () -> first.get("/v1/status").path("waiting_for").asString().contains("without n3; start"));
             assertTrue(cluster.node(1).waitsFor().endsWith("parley members remove"), cluster.node(1)::waitsFor);
             assertEquals(503, first.send("GET", "/readyz").status());
             assertEquals(503, first.sendJson("PUT", "/v1/kv/new", "1").status());

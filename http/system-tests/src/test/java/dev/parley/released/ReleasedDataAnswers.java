@@ -2,9 +2,6 @@ package dev.parley.released;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,6 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a released build answered about its own data: a line of JSON for each request, with the members of the answer that may
@@ -45,7 +45,7 @@ final class ReleasedDataAnswers {
     /** Without the answers that are remembered for some minutes only, for what takes longer. */
     ReleasedDataAnswers lasting() {
         return new ReleasedDataAnswers(exchanges.stream()
-                .filter(exchange -> !exchange.path("header").asText().startsWith("Idempotency-Key"))
+                .filter(exchange -> !exchange.path("header").asString().startsWith("Idempotency-Key"))
                 .toList());
     }
 
@@ -68,12 +68,12 @@ final class ReleasedDataAnswers {
 
     /** The release's {@code root} or {@code digest} at that revision, if it was asked for it. */
     Optional<String> hash(String name) {
-        return newest(name).map(answer -> answer.path(name).asText());
+        return newest(name).map(answer -> answer.path(name).asString(""));
     }
 
     private Optional<JsonNode> newest(String hash) {
         return exchanges.stream()
-                .filter(exchange -> exchange.path("request").asText().startsWith("GET /v1/" + hash + "?revision="))
+                .filter(exchange -> exchange.path("request").asString().startsWith("GET /v1/" + hash + "?revision="))
                 .map(exchange -> exchange.path("answer"))
                 .max(Comparator.comparingLong(answer -> answer.path("revision").asLong()));
     }
@@ -82,7 +82,7 @@ final class ReleasedDataAnswers {
     void awaitProcess(ReleasedDataClient node) {
         ReleasedDataNode.await("running process", () -> {
             JsonNode process = node.get("/v1/processes/beat");
-            return process.path("state").asText().equals("running")
+            return process.path("state").asString().equals("running")
                     && process.path("token").asLong() > revision();
         });
     }
@@ -100,10 +100,10 @@ final class ReleasedDataAnswers {
     /** A reader that has read a whole chat room from the release gets no message again, and no gap. */
     void assertChatReadersResume(ReleasedDataClient node) {
         for (JsonNode exchange : exchanges) {
-            if (exchange.path("request").asText().matches("GET /v1/chat/rooms/\\w+/messages")) {
+            if (exchange.path("request").asString().matches("GET /v1/chat/rooms/\\w+/messages")) {
                 JsonNode read = exchange.path("answer");
-                JsonNode rest = node.get("/v1/chat/rooms/" + read.path("room").asText() + "/messages?after="
-                        + read.path("position").asText());
+                JsonNode rest = node.get("/v1/chat/rooms/" + read.path("room").asString() + "/messages?after="
+                        + read.path("position").asString());
                 assertTrue(rest.path("messages").isEmpty() && !rest.has("gap"), () -> rest + " after " + read);
             }
         }
@@ -112,7 +112,7 @@ final class ReleasedDataAnswers {
     private List<String> differences(ReleasedDataClient node) {
         List<String> differences = new ArrayList<>();
         for (JsonNode exchange : exchanges) {
-            String request = exchange.path("request").asText();
+            String request = exchange.path("request").asString();
             ReleasedDataClient.Answer answer = ask(node, exchange);
             if (answer.status() != exchange.path("status").asInt()) {
                 differences.add(request + ": status " + answer.status() + " instead of "
@@ -125,7 +125,7 @@ final class ReleasedDataAnswers {
                 items.removeIf(ReleasedDataFleet::owns);
                 items.removeIf(ReleasedDataChanges::owns);
             }
-            for (String member : exchange.path("without").asText().split(",")) {
+            for (String member : exchange.path("without").asString().split(",")) {
                 remove(member, expected);
                 remove(member, found);
             }
@@ -135,13 +135,13 @@ final class ReleasedDataAnswers {
     }
 
     private static ReleasedDataClient.Answer ask(ReleasedDataClient node, JsonNode exchange) {
-        String[] request = exchange.path("request").asText().split(" ", 2);
+        String[] request = exchange.path("request").asString().split(" ", 2);
         String[] headers = exchange.path("header")
-                .asText()
+                .asString()
                 .lines()
                 .flatMap(header -> Stream.of(header.split(": ", 2)))
                 .toArray(String[]::new);
-        String body = exchange.path("body").asText();
+        String body = exchange.path("body").asString();
         return body.isEmpty()
                 ? node.send(request[0], request[1], headers)
                 : node.sendJson(request[0], request[1], body, headers);

@@ -3,7 +3,6 @@ package dev.parley.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.released.ReleasedDataClient.Answer;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Changes one service's configuration in rounds. A round sends all kinds of change at once, spread over the nodes, so that they overtake each
@@ -70,8 +70,8 @@ final class ReleasedDataChanges implements AutoCloseable {
 
     /** Whether an item of a list is about the changed service, which no fixture has. */
     static boolean owns(JsonNode item) {
-        return item.path("application").asText().equals(SERVICE)
-                || item.path("prefix").asText().startsWith(SERVICE + "/");
+        return item.path("application").asString().equals(SERVICE)
+                || item.path("prefix").asString().startsWith(SERVICE + "/");
     }
 
     long firstRevision() {

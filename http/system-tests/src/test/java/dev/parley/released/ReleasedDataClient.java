@@ -1,7 +1,5 @@
 package dev.parley.released;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -12,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Requests to the node that serves HTTP on a port of this machine. */
 record ReleasedDataClient(int port) {
@@ -29,7 +30,7 @@ record ReleasedDataClient(int port) {
     static JsonNode parse(String text) {
         try {
             return JSON.readTree(text);
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw new AssertionError("no JSON: " + text, malformed);
         }
     }

@@ -2,7 +2,6 @@ package dev.parley.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** Three nodes, each of which runs a released build as a process, or today's build in the test's JVM. */
 final class ReleasedDataCluster implements AutoCloseable {
@@ -137,7 +137,7 @@ final class ReleasedDataCluster implements AutoCloseable {
 
     void assertWholeChat() {
         for (ReleasedDataClient client : clients) {
-            assertEquals(said, client.get(CHAT).findValuesAsText("text"), "the whole chat, in its order");
+            assertEquals(said, client.get(CHAT).findValuesAsString("text"), "the whole chat, in its order");
         }
     }
 
@@ -147,7 +147,7 @@ final class ReleasedDataCluster implements AutoCloseable {
                 .map(client -> {
                     JsonNode written = client.sendJson("PUT", "/v1/kv/state", "1", "Idempotency-Key", when)
                             .json();
-                    String at = "?revision=" + written.path("revision").asText();
+                    String at = "?revision=" + written.path("revision").asString();
                     return written + " " + client.get("/v1/root" + at) + " " + client.get("/v1/digest" + at);
                 })
                 .collect(Collectors.toSet());
@@ -171,10 +171,10 @@ final class ReleasedDataCluster implements AutoCloseable {
                 String what = "message '" + message + "' on port " + reader.port();
                 ReleasedDataNode.await(
                         "chat " + what,
-                        () -> reader.get(CHAT).findValuesAsText("text").contains(message));
+                        () -> reader.get(CHAT).findValuesAsString("text").contains(message));
                 ReleasedDataNode.await(
                         "channel " + what,
-                        () -> reader.get(CHANNEL).findValuesAsText("data").contains(message));
+                        () -> reader.get(CHANNEL).findValuesAsString("data").contains(message));
             }
         }
     }

@@ -40,11 +40,11 @@ final class ReleasedDataDowngradeTest {
             assertEquals(levels, formatLevels(first));
             assertEquals(
                     levels.getFirst(),
-                    first.get("/v1/status").path("format_level_max").asText());
+                    first.get("/v1/status").path("format_level_max").asString());
 
             cluster.say("held");
             String position =
-                    first.get(ReleasedDataCluster.CHAT).path("position").asText();
+                    first.get(ReleasedDataCluster.CHAT).path("position").asString();
             var upgraded = ReleasedDataWrites.through(cluster.client(2), SERVICE);
             try (var changes = new ReleasedDataChanges(cluster.clients())) {
                 changes.awaitProgressBeside(() -> cluster.allHoldTheSame("under parallel changes"));
@@ -63,7 +63,7 @@ final class ReleasedDataDowngradeTest {
                     cluster.clients().stream()
                             .map(node -> "reverted through " + node.port())
                             .toList(),
-                    first.get(ReleasedDataCluster.CHAT + "?after=" + position).findValuesAsText("text"),
+                    first.get(ReleasedDataCluster.CHAT + "?after=" + position).findValuesAsString("text"),
                     "the release resumes from a position of today's build");
             assertChatWasReadable(cluster);
             cluster.restore(backup, "restored");
@@ -129,6 +129,6 @@ final class ReleasedDataDowngradeTest {
     }
 
     private static List<String> formatLevels(ReleasedDataClient node) {
-        return node.get("/v1/members?all=true").findValuesAsText("format_level");
+        return node.get("/v1/members?all=true").findValuesAsString("format_level");
     }
 }

@@ -3,7 +3,6 @@ package dev.parley.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Two services whose instances, {@code parley run} of a release, keep running while their cluster is upgraded. A good and a bad
@@ -37,9 +37,9 @@ final class ReleasedDataFleet implements AutoCloseable {
 
     /** Whether an item of a list is about one of these services, which no fixture has. */
     static boolean owns(JsonNode item) {
-        return SERVICES.contains(item.path("application").asText())
+        return SERVICES.contains(item.path("application").asString())
                 || SERVICES.stream()
-                        .anyMatch(service -> item.path("prefix").asText().startsWith(service + "/"));
+                        .anyMatch(service -> item.path("prefix").asString().startsWith(service + "/"));
     }
 
     private void storeLayers() {
@@ -91,14 +91,14 @@ final class ReleasedDataFleet implements AutoCloseable {
 
     private ReleasedDataInstance canaryOf(String id) {
         awaitWhileRunning(id, rollout -> rollout.path("reports").size() == 1);
-        return instance(rollout(id).at("/reports/0/client").asText());
+        return instance(rollout(id).at("/reports/0/client").asString());
     }
 
     private void awaitFirstReports() {
         instances.values().forEach(instance -> instance.awaitRunning("1-1"));
         ReleasedDataNode.await(
                 "first report of every instance",
-                () -> node.get("/v1/config-acks").findValuesAsText("client").containsAll(instances.keySet()));
+                () -> node.get("/v1/config-acks").findValuesAsString("client").containsAll(instances.keySet()));
     }
 
     private void awaitCensus() {
@@ -143,7 +143,7 @@ final class ReleasedDataFleet implements AutoCloseable {
     private String startRollout(String plan) {
         var started = node.sendJson("POST", ROLLOUTS, plan);
         assertTrue(started.json().has("id"), started::body);
-        return started.json().path("id").asText();
+        return started.json().path("id").asString();
     }
 
     private JsonNode rollout(String id) {
@@ -153,7 +153,7 @@ final class ReleasedDataFleet implements AutoCloseable {
     private void awaitWhileRunning(String id, Predicate<JsonNode> condition) {
         ReleasedDataNode.await("progress of roll-out " + id, () -> {
             JsonNode rollout = rollout(id);
-            assertEquals("running", rollout.path("state").asText(), rollout::toString);
+            assertEquals("running", rollout.path("state").asString(), rollout::toString);
             return condition.test(rollout);
         });
     }
@@ -161,9 +161,9 @@ final class ReleasedDataFleet implements AutoCloseable {
     private void assertEnds(String id, String state) {
         ReleasedDataNode.await(
                 "end of roll-out " + id,
-                () -> !rollout(id).path("state").asText().equals("running"));
+                () -> !rollout(id).path("state").asString().equals("running"));
         JsonNode rollout = rollout(id);
-        assertEquals(state, rollout.path("state").asText(), rollout::toString);
+        assertEquals(state, rollout.path("state").asString(), rollout::toString);
     }
 
     private void assertRan(List<String> values, String... names) {

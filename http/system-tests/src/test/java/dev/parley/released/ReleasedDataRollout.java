@@ -3,7 +3,7 @@ package dev.parley.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /** Checks a roll-out that a released build started, and whose first stage consists of the clients in zone a. */
 final class ReleasedDataRollout {
@@ -45,7 +45,7 @@ final class ReleasedDataRollout {
 
     private static long id(ReleasedDataClient node, String path) {
         for (JsonNode rollout : node.get(ROLLOUTS).path("items")) {
-            if (rollout.at("/paths/0").asText().equals(path)) {
+            if (rollout.at("/paths/0").asString().equals(path)) {
                 return rollout.path("id").asLong();
             }
         }

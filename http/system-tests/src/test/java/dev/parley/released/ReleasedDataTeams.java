@@ -3,7 +3,7 @@ package dev.parley.released;
 import static dev.parley.released.ReleasedDataPermissions.as;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import tools.jackson.databind.JsonNode;
 
 /** Continues the trial and the review that a release left unfinished. Permissions must be enforced. */
 final class ReleasedDataTeams {
@@ -29,7 +29,7 @@ final class ReleasedDataTeams {
                 {"rollout":%d,"client":"%s,zone=a","session":"of-%s","status":"rejected","reason":"no"}""".formatted(rollout, client, client);
         var answer = node.sendJson("POST", "/v1/config-trials", report, as("ann"));
         assertEquals(200, answer.status(), answer.body());
-        return answer.json().path("state").asText();
+        return answer.json().path("state").asString();
     }
 
     /** The review needs two approvals from the role leads, and the release has stored the one by lea. Its author is dave. */
@@ -38,19 +38,19 @@ final class ReleasedDataTeams {
                 node.send("GET", "/v1/config-reviews?state=open", as("ann")).json();
         JsonNode review = open.path("items")
                 .valueStream()
-                .filter(item -> item.path("author").asText().equals("dave"))
+                .filter(item -> item.path("author").asString().equals("dave"))
                 .findFirst()
                 .orElseThrow();
-        String approve = "/v1/config-reviews/" + review.path("id").asText() + ":approve";
+        String approve = "/v1/config-reviews/" + review.path("id").asString() + ":approve";
         assertEquals(403, node.send("POST", approve, as("dave")).status(), "the author");
         assertEquals(403, node.send("POST", approve, as("ann")).status(), "a user without the role");
         var approved = node.send("POST", approve, as("max"));
-        assertEquals("applied", approved.json().path("state").asText(), approved.body());
+        assertEquals("applied", approved.json().path("state").asString(), approved.body());
         JsonNode change = node.send("GET", "/v1/config-history?path=shop/live/pool", as("ann"))
                 .json()
                 .at("/items/0");
         assertEquals(4, change.path("value").asInt());
-        assertEquals("dave", change.path("author").asText());
+        assertEquals("dave", change.path("author").asString());
         assertEquals("[\"lea\",\"max\"]", change.path("approved_by").toString());
     }
 }

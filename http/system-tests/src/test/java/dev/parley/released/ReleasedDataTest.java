@@ -2,7 +2,6 @@ package dev.parley.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.fixture.CommandRun;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a released build wrote to disk is opened by today's, and all of it is there. The cases mostly wait for the sessions of
@@ -185,8 +185,8 @@ final class ReleasedDataTest {
     /** What is new continues what was there. */
     private static void goesOn(ReleasedDataClient node) {
         JsonNode printer = node.get("/v1/locks/printer");
-        String token = printer.at("/holders/0/token").asText();
-        String waiting = printer.at("/waiting/0/owner").asText();
+        String token = printer.at("/holders/0/token").asString();
+        String waiting = printer.at("/waiting/0/owner").asString();
         assertEquals(
                 200,
                 node.sendJson("PUT", "/v1/kv/printer/queue", "2", "Parley-Fence", "printer:" + token)
@@ -196,7 +196,7 @@ final class ReleasedDataTest {
                 204, node.send("DELETE", "/v1/locks/printer/holders/" + token).status());
         assertEquals(
                 waiting,
-                node.get("/v1/locks/printer").at("/holders/0/owner").asText(),
+                node.get("/v1/locks/printer").at("/holders/0/owner").asString(),
                 "the next in the queue has the lock");
 
         JsonNode orders = node.get("/v1/ledgers/orders/entries");
@@ -214,9 +214,10 @@ final class ReleasedDataTest {
                         .status());
         JsonNode messages = node.get(room).path("messages");
         assertEquals(before + 1, messages.size());
-        assertEquals("new", messages.get(messages.size() - 1).path("text").asText(), "the newest message is the last");
+        assertEquals(
+                "new", messages.get(messages.size() - 1).path("text").asString(), "the newest message is the last");
 
-        String lease = node.get("/v1/leases").at("/items/0/id").asText();
+        String lease = node.get("/v1/leases").at("/items/0/id").asString();
         assertEquals(
                 200, node.send("POST", "/v1/leases/" + lease + ":keepalive").status());
         assertScrubMatches(node);
@@ -226,6 +227,6 @@ final class ReleasedDataTest {
         assertEquals(202, node.send("POST", "/v1/scrub").status());
         ReleasedDataNode.await(
                 "end of the scrub", () -> !node.get("/v1/scrub").path("running").asBoolean());
-        assertEquals("matches", node.get("/v1/scrub").path("digest").asText());
+        assertEquals("matches", node.get("/v1/scrub").path("digest").asString());
     }
 }

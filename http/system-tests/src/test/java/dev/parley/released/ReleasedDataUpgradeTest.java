@@ -137,7 +137,7 @@ final class ReleasedDataUpgradeTest {
                 .send("GET", "/v1/status", admin)
                 .json()
                 .path("problem")
-                .asText()
+                .asString()
                 .startsWith("history-conflict"));
         assertEquals(503, client(1).send("GET", "/v1/kv/forgotten", admin).status());
         ReleasedDataNode.await(

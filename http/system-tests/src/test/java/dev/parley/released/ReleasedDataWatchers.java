@@ -5,7 +5,6 @@ import static dev.parley.released.ReleasedDataChanges.SERVICE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.fixture.TestProgram;
 import dev.parley.released.ReleasedDataWatchProgram.Database;
 import java.io.File;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import tools.jackson.databind.JsonNode;
 
 /** A release's command line and Java client, which watch {@link ReleasedDataChanges} and {@link ReleasedDataLoad} through an upgrade. */
 final class ReleasedDataWatchers implements AutoCloseable {
@@ -25,7 +25,7 @@ final class ReleasedDataWatchers implements AutoCloseable {
 
     private record Change(long revision, String path, JsonNode value) {
         Change(JsonNode item, String revisionField) {
-            this(item.path(revisionField).asLong(), item.path("path").asText(), item.path("value"));
+            this(item.path(revisionField).asLong(), item.path("path").asString(), item.path("value"));
         }
     }
 
@@ -97,7 +97,7 @@ final class ReleasedDataWatchers implements AutoCloseable {
         var state = new Database("", 0);
         for (Change change : history) {
             state = new Database(
-                    change.path().equals(HOST) ? change.value().asText() : state.host(),
+                    change.path().equals(HOST) ? change.value().asString("") : state.host(),
                     change.path().equals(PORT) ? change.value().asInt() : state.port());
             states.put(change.revision(), state.toString());
         }
@@ -112,7 +112,7 @@ final class ReleasedDataWatchers implements AutoCloseable {
         do {
             page = node.get("/v1/config-history?prefix=" + SERVICE + "/" + before);
             page.path("items").forEach(item -> history.add(new Change(item, "revision")));
-            before = "&before=" + page.path("next").asText();
+            before = "&before=" + page.path("next").asString();
         } while (page.path("more").asBoolean());
         history.sort(Comparator.comparingLong(Change::revision).thenComparing(Change::path));
         return history;

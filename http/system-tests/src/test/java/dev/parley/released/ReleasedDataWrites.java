@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Writes of every kind, which today's build takes while the format level is held, and which the release must find after a downgrade. */
 final class ReleasedDataWrites {
@@ -75,7 +75,7 @@ final class ReleasedDataWrites {
     private ReleasedDataWrites(String name, ReleasedDataClient node) {
         this.name = name;
         this.node = node;
-        lease = send("ann", "POST /v1/leases {\"ttl\":\"24h\"}").path("id").asText();
+        lease = send("ann", "POST /v1/leases {\"ttl\":\"24h\"}").path("id").asString();
     }
 
     /** @param name of all items, and of a service whose profile {@code prod} has the values that {@link ReleasedDataInstance} needs */
@@ -129,8 +129,8 @@ final class ReleasedDataWrites {
         return node.get("/v1/processes/" + name)
                 .path("runs")
                 .valueStream()
-                .filter(run -> run.path("state").asText().equals("done"))
-                .map(run -> run.path("at").asText())
+                .filter(run -> run.path("state").asString().equals("done"))
+                .map(run -> run.path("at").asString())
                 .toList();
     }
 

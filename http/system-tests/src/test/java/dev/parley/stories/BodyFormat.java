@@ -1,14 +1,5 @@
 package dev.parley.stories;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The forms in which bodies come, each as a tree of JSON, so that one comparison does for all, and as lines for a reader. */
 enum BodyFormat {
@@ -32,7 +30,7 @@ enum BodyFormat {
 
         @Override
         List<String> write(JsonNode body) {
-            return body.isTextual() ? TEXT.write(body) : broken(body, 0);
+            return body.isString() ? TEXT.write(body) : broken(body, 0);
         }
     },
 
@@ -70,7 +68,7 @@ enum BodyFormat {
                 event.properties().forEach(field -> {
                     List<String> value = field.getKey().equals("data")
                             ? JSON.write(field.getValue())
-                            : List.of(field.getValue().asText());
+                            : List.of(field.getValue().asString(""));
                     value.forEach(line -> lines.add(field.getKey() + ": " + line));
                 });
             }
@@ -123,7 +121,7 @@ enum BodyFormat {
         @Override
         List<String> write(JsonNode body) {
             return body.properties().stream()
-                    .map(metric -> metric.getKey() + " " + metric.getValue().asText())
+                    .map(metric -> metric.getKey() + " " + metric.getValue().asString(""))
                     .toList();
         }
     },
@@ -131,18 +129,17 @@ enum BodyFormat {
     TEXT {
         @Override
         JsonNode read(String text) {
-            return TextNode.valueOf(text);
+            return StringNode.valueOf(text);
         }
 
         @Override
         List<String> write(JsonNode body) {
-            return List.of(body.asText().split("\n", -1));
+            return List.of(body.asString("").split("\n", -1));
         }
     };
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-    private static final ObjectMapper MAPPER =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final String BASE64 = "base64 ";
     private static final int LINE_CHARS_MAX = 134;
 
@@ -191,23 +188,19 @@ enum BodyFormat {
     private static JsonNode json(String text) {
         try {
             return MAPPER.readTree(text);
-        } catch (JsonProcessingException other) {
-            return TextNode.valueOf(text);
+        } catch (JacksonException other) {
+            return StringNode.valueOf(text);
         }
     }
 
     private static String compact(JsonNode value) {
-        try {
-            return MAPPER.writeValueAsString(value);
-        } catch (JsonProcessingException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        return MAPPER.writeValueAsString(value);
     }
 
     /** What is too long for one line has each of its parts in lines of its own. */
     private static List<String> broken(JsonNode value, int indent) {
         String whole = compact(value);
-        if (indent + whole.length() <= LINE_CHARS_MAX || !value.isContainerNode()) {
+        if (indent + whole.length() <= LINE_CHARS_MAX || !value.isContainer()) {
             return List.of(whole);
         }
         List<String> lines = new ArrayList<>();
@@ -216,7 +209,7 @@ enum BodyFormat {
         for (String name : value.isObject() ? names(value) : indexes(value)) {
             JsonNode part = value.isObject() ? value.get(name) : value.get(Integer.parseInt(name));
             List<String> inner = broken(part, indent + 2);
-            String before = value.isObject() ? compact(TextNode.valueOf(name)) + ":" : "";
+            String before = value.isObject() ? compact(StringNode.valueOf(name)) + ":" : "";
             left--;
             for (int at = 0; at < inner.size(); at++) {
                 String after = at == inner.size() - 1 && left > 0 ? "," : "";

@@ -1,12 +1,12 @@
 package dev.parley.stories;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares what a script reads from a command with the expected lines. Every field must keep its position and its content. A line
@@ -38,7 +38,7 @@ final class PipedOutput {
     }
 
     static boolean matches(String expected, String actual) {
-        if (json(expected).isContainerNode()) {
+        if (json(expected).isContainer()) {
             List<String> differences = new ArrayList<>();
             StoryMarks.compare("", json(expected), json(actual), differences);
             return differences.isEmpty();
@@ -54,7 +54,7 @@ final class PipedOutput {
 
     /** JSON that spans several lines counts as one line. */
     static List<String> lines(String output) {
-        return json(output).isContainerNode()
+        return json(output).isContainer()
                 ? List.of(json(output).toString())
                 : output.lines().map(String::stripTrailing).toList();
     }

@@ -1,8 +1,5 @@
 package dev.parley.stories;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +7,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * An answer, or some more messages of one.
@@ -59,11 +59,11 @@ record StoryAnswer(int status, Map<String, String> headers, BodyFormat format, J
 
     /** In place of an answer that did not come, or not whole. */
     static StoryAnswer broken(Exception failure) {
-        return new StoryAnswer(BROKEN, Map.of(), BodyFormat.TEXT, TextNode.valueOf(failure.toString()));
+        return new StoryAnswer(BROKEN, Map.of(), BodyFormat.TEXT, StringNode.valueOf(failure.toString()));
     }
 
     private static JsonNode tree(BodyFormat format, byte[] body) {
-        return body.length == 0 ? TextNode.valueOf("") : format.read(BodyFormat.text(body));
+        return body.length == 0 ? StringNode.valueOf("") : format.read(BodyFormat.text(body));
     }
 
     boolean isBroken() {
@@ -73,9 +73,9 @@ record StoryAnswer(int status, Map<String, String> headers, BodyFormat format, J
     /** As the files have it, without the mark in front of each line. */
     List<String> write() {
         if (isBroken()) {
-            return List.of("no whole answer: " + body.asText());
+            return List.of("no whole answer: " + body.asString(""));
         }
-        boolean isProblem = body.path("type").asText().startsWith(PROBLEM)
+        boolean isProblem = body.path("type").asString().startsWith(PROBLEM)
                 && body.path("status").asInt() == status
                 && PROBLEM_MEMBERS.stream().allMatch(body::has);
         Map<String, String> shown = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -88,16 +88,16 @@ record StoryAnswer(int status, Map<String, String> headers, BodyFormat format, J
         JsonNode rest = body;
         List<String> lines = new ArrayList<>();
         if (isProblem) {
-            ObjectNode members = body.deepCopy();
+            ObjectNode members = (ObjectNode) body.deepCopy();
             rest = members.without(PROBLEM_MEMBERS);
             shown.remove("Content-Type");
-            String type = body.get("type").asText().substring(PROBLEM.length());
+            String type = body.get("type").asString().substring(PROBLEM.length());
             lines.add(status + " " + type + " (" + StoryMarks.unmarked(body.get("detail")) + ")");
         } else if (status != 0) {
             lines.add(Integer.toString(status));
         }
         shown.forEach((name, value) -> lines.add(name + ": " + value));
-        boolean isEmpty = isProblem ? rest.isEmpty() : rest.asText().isEmpty() && !rest.isContainerNode();
+        boolean isEmpty = isProblem ? rest.isEmpty() : rest.asString("").isEmpty() && !rest.isContainer();
         if (!isEmpty) {
             if (status != 0) {
                 lines.add("");
@@ -126,7 +126,7 @@ record StoryAnswer(int status, Map<String, String> headers, BodyFormat format, J
         }
         var format = BodyFormat.of(status, headers.getOrDefault("Content-Type", ""));
         String text = String.join("\n", lines.subList(Math.min(end + 1, lines.size()), lines.size()));
-        JsonNode body = text.isEmpty() ? TextNode.valueOf("") : format.read(text);
+        JsonNode body = text.isEmpty() ? StringNode.valueOf("") : format.read(text);
         if (first.group(2) != null) {
             ObjectNode problem = (ObjectNode) (text.isEmpty() ? format.read("{}") : body);
             problem.put("type", PROBLEM + first.group(2));

@@ -1,10 +1,10 @@
 package dev.parley.stories;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares values. A text of the form {@code <string>}, {@code <number>}, {@code <boolean>}, {@code <array>}, {@code <object>}
@@ -45,7 +45,7 @@ final class StoryMarks {
             differences.add(place + " is missing; expected " + expected);
         } else if (isMark(expected)) {
             if (!matches(expected, actual)) {
-                differences.add(place + ": expected " + expected.asText() + ", got " + actual);
+                differences.add(place + ": expected " + expected.asString("") + ", got " + actual);
             }
         } else if (expected.isObject() && actual.isObject()) {
             expected.properties()
@@ -65,17 +65,18 @@ final class StoryMarks {
 
     /** The text itself of one that may be worded in another way. */
     static String unmarked(JsonNode text) {
-        return text.asText().startsWith(LIKE) ? text.asText().substring(LIKE.length()) : text.asText();
+        return text.asString("").startsWith(LIKE) ? text.asString("").substring(LIKE.length()) : text.asString("");
     }
 
     private static boolean isMark(JsonNode value) {
-        return value.isTextual() && value.asText().matches("~[^~].*|<(string|number|boolean|array|object|null|any)>");
+        return value.isString()
+                && value.asString("").matches("~[^~].*|<(string|number|boolean|array|object|null|any)>");
     }
 
     private static boolean matches(JsonNode mark, JsonNode value) {
-        return mark.asText().equals(ANY)
-                || mark.asText().equals(markOf(value))
-                || mark.asText().startsWith(LIKE) && value.isTextual();
+        return mark.asString("").equals(ANY)
+                || mark.asString("").equals(markOf(value))
+                || mark.asString("").startsWith(LIKE) && value.isString();
     }
 
     private static String markOf(JsonNode value) {

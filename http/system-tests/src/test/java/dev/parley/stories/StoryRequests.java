@@ -27,9 +27,9 @@ final class StoryRequests {
         String[] words = option.split(" ", 3);
         String from = words[1];
         String value = from.startsWith("/")
-                ? answer.body().at(from).asText()
+                ? answer.body().at(from).asString("")
                 : from.equals("body")
-                        ? answer.body().asText()
+                        ? answer.body().asString("")
                         : answer.headers().get(from);
         if (words.length == 3) {
             value = value.replaceFirst(".*[?&]" + words[2] + "=([^&]*).*", "$1");

@@ -1,22 +1,27 @@
 package dev.parley.coordination.process.callback;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.coordination.process.Assignment;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.Kind.StartFault;
 import dev.parley.coordination.process.callback.Calls.Reply;
 import dev.parley.store.data.WholeNumber;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.OptionalLong;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a service is told and what it answers, as JSON. */
 final class Message {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builder(
+                    JsonLimits.factory().build())
+            .configureForJackson2()
+            .build();
     private static final int GONE = 410;
     private static final int UNAVAILABLE = 503;
 
@@ -74,10 +79,10 @@ final class Message {
     private static OptionalLong id(JsonNode lease) {
         try {
             return WholeNumber.of(
-                    lease.isNumber() ? lease.decimalValue() : BigDecimal.valueOf(Long.parseLong(lease.asText())),
+                    lease.isNumber() ? lease.decimalValue() : BigDecimal.valueOf(Long.parseLong(lease.asString(""))),
                     1,
                     Long.MAX_VALUE);
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException | JacksonException malformed) {
             return OptionalLong.empty();
         }
     }
@@ -90,7 +95,7 @@ final class Message {
         }
         Optional<JsonNode> field =
                 body.filter(json -> json.hasNonNull("state_base64")).map(json -> json.path("state_base64"));
-        Optional<byte[]> state = field.filter(JsonNode::isTextual).flatMap(text -> decode(text.asText()));
+        Optional<byte[]> state = field.filter(JsonNode::isString).flatMap(text -> decode(text.asString("")));
         if (field.isPresent() && state.isEmpty()) {
             output.line("parley", "dropped the handover state: the field \"state_base64\" is not a Base64 string");
         }
@@ -116,7 +121,7 @@ final class Message {
     private static Optional<JsonNode> read(Reply.Answered answer) {
         try {
             return Optional.ofNullable(JSON.readTree(answer.body())).filter(JsonNode::isObject);
-        } catch (IOException noJson) {
+        } catch (JacksonException noJson) {
             return Optional.empty();
         }
     }

@@ -1,6 +1,5 @@
 package dev.parley.coordination.process.cron;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.process.InstanceExit;
 import dev.parley.coordination.process.Kind.LogSink;
 import dev.parley.coordination.process.RunningProcess;
@@ -20,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What ticks may do on this node: call a service on a host that is allowed, or run a command of the configuration.

@@ -1,8 +1,6 @@
 package dev.parley.coordination.process.cron;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.store.data.Texts;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -10,6 +8,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What is recorded of one tick.
@@ -24,7 +26,10 @@ import java.util.Optional;
 record Tick(Instant at, State state, String claim, int attempt, int missed, long token, String node, String result) {
     static final String PREFIX = "tick/";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonMapper.builder(
+                    JsonLimits.factory().build())
+            .configureForJackson2()
+            .build();
     private static final int RESULT_CHARS_MAX = 500;
 
     /**
@@ -101,15 +106,15 @@ record Tick(Instant at, State state, String claim, int attempt, int missed, long
         try {
             JsonNode json = JSON.readTree(new String(record, StandardCharsets.UTF_8));
             return Optional.of(new Tick(
-                    Instant.parse(json.path("at").asText()),
-                    State.valueOf(json.path("state").asText().toUpperCase(Locale.ROOT)),
-                    json.path("claim").asText(),
-                    json.path("attempt").asInt(),
-                    json.path("missed").asInt(),
-                    json.path("token").asLong(),
-                    json.path("node").asText(),
-                    json.path("result").asText()));
-        } catch (JsonProcessingException | DateTimeException | IllegalArgumentException foreign) {
+                    Instant.parse(json.path("at").asString("")),
+                    State.valueOf(json.path("state").asString("").toUpperCase(Locale.ROOT)),
+                    json.path("claim").asString(""),
+                    json.path("attempt").asInt(0),
+                    json.path("missed").asInt(0),
+                    json.path("token").asLong(0),
+                    json.path("node").asString(""),
+                    json.path("result").asString("")));
+        } catch (JacksonException | DateTimeException | IllegalArgumentException foreign) {
             return Optional.empty();
         }
     }

@@ -1,11 +1,7 @@
 package dev.parley.coordination.process.kind;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.coordination.json.ExactNumbers;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.coordination.process.Kind.Fault;
 import dev.parley.store.data.WholeNumber;
 import java.util.ArrayList;
@@ -16,6 +12,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Reads the arguments of a specification and collects what is wrong with them. Ask for every field there may be, then for
@@ -26,7 +26,7 @@ public final class ArgumentReader {
     private static final int PLAIN_DIGITS_MAX = 30;
 
     private static final ObjectMapper JSON =
-            ExactNumbers.mapper(new JsonFactory()).build();
+            ExactNumbers.mapper(JsonLimits.factory().build()).build();
 
     private final JsonNode object;
     private final List<Fault> faults = new ArrayList<>();
@@ -36,7 +36,7 @@ public final class ArgumentReader {
         JsonNode read = MissingNode.getInstance();
         try {
             read = JSON.readTree(json);
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             // Said below.
         }
         object = read;
@@ -61,14 +61,14 @@ public final class ArgumentReader {
         if (value.isMissingNode()) {
             return Optional.empty();
         }
-        if (!value.isTextual()
-                || value.textValue().isEmpty()
-                || value.textValue().length() > charsMax
-                || value.textValue().chars().anyMatch(c -> c < ' ')) {
+        if (!value.isString()
+                || value.stringValue().isEmpty()
+                || value.stringValue().length() > charsMax
+                || value.stringValue().chars().anyMatch(c -> c < ' ')) {
             fault("/" + field, "must be a string of 1 to " + charsMax + " characters without control characters");
             return Optional.empty();
         }
-        return Optional.of(value.textValue());
+        return Optional.of(value.stringValue());
     }
 
     /** One of the words; the first when it is left out. */
@@ -78,11 +78,11 @@ public final class ArgumentReader {
         if (value.isMissingNode()) {
             return words.getFirst();
         }
-        if (!value.isTextual() || !words.contains(value.textValue())) {
+        if (!value.isString() || !words.contains(value.stringValue())) {
             fault("/" + field, "must be one of " + String.join(", ", words));
             return words.getFirst();
         }
-        return value.textValue();
+        return value.stringValue();
     }
 
     /** A whole number from {@code min} to {@code max}; {@code fallback} when it is left out. */
@@ -121,7 +121,7 @@ public final class ArgumentReader {
     private static String plain(JsonNode value) {
         return value.isBigDecimal() && Math.abs(value.decimalValue().scale()) <= PLAIN_DIGITS_MAX
                 ? value.decimalValue().toPlainString()
-                : value.asText();
+                : value.asString("");
     }
 
     public boolean has(String field) {
@@ -137,7 +137,7 @@ public final class ArgumentReader {
     /** What was found so far, and the fields nobody asked for. */
     public List<Fault> faults() {
         List<Fault> all = new ArrayList<>(faults);
-        object.fieldNames().forEachRemaining(name -> {
+        object.propertyNames().forEach(name -> {
             if (!known.contains(name)) {
                 all.add(new Fault(
                         "/" + escaped(name), "is not a known field; the valid fields are " + String.join(", ", known)));

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.io.Resources;
 import com.nimbusds.jose.jwk.JWKSet;
 import dev.parley.http.TestPorts;
@@ -52,6 +51,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Runs every command at a terminal, against a store whose names, comments and reasons have control characters. The command lines are in
@@ -221,7 +221,7 @@ final class TerminalTextTest {
         if (word.startsWith("@")) {
             return directory.resolve(word.substring(1)).toString();
         }
-        String json = TextNode.valueOf(TEXT).toString();
+        String json = StringNode.valueOf(TEXT).toString();
         return Pattern.compile("\\$(\\w+)")
                 .matcher(word)
                 .replaceAll(name -> saved.getOrDefault(name.group(1), ""))

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NodeRequest;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Commands as somebody types them, against a node in this process. */
 final class TypedCommandTest {
@@ -169,7 +169,7 @@ final class TypedCommandTest {
         assertEquals(exitCode, run(line.split(" ")));
 
         JsonNode problem = Endpoint.JSON.readTree(err.toByteArray());
-        assertTrue(problem.path("title").isTextual(), said());
+        assertTrue(problem.path("title").isString(), said());
         assertEquals(status, problem.path("status").asInt());
     }
 

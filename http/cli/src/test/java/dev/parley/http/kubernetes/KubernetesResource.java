@@ -1,9 +1,5 @@
 package dev.parley.http.kubernetes;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,16 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A resource in the files that Kubernetes reads. */
 record KubernetesResource(Path file, JsonNode content) {
     static final Path DOCKER = Path.of("../..", "docker");
     static final Path BASE = DOCKER.resolve("kubernetes");
     static final String KUSTOMIZATION = "kustomization.yaml";
-
-    private static final YAMLMapper YAML = YAMLMapper.builder()
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .build();
 
     /** The file of the first release, which stands alone. */
     static List<KubernetesResource> ofFirstRelease() throws IOException {
@@ -41,19 +39,22 @@ record KubernetesResource(Path file, JsonNode content) {
     }
 
     static List<KubernetesResource> in(Path file) throws IOException {
-        try (var documents = YAML.readerFor(JsonNode.class).<JsonNode>readValues(file.toFile())) {
-            return documents.readAll().stream()
-                    .map(content -> new KubernetesResource(file, content))
-                    .toList();
+        var options = new LoaderOptions();
+        options.setAllowDuplicateKeys(false);
+        List<KubernetesResource> resources = new ArrayList<>();
+        // Like Kubernetes, SnakeYAML follows YAML 1.1, in which the mode 0440 is a number.
+        for (Object document : new Yaml(new SafeConstructor(options)).loadAll(Files.readString(file))) {
+            resources.add(new KubernetesResource(file, JsonMapper.shared().valueToTree(document)));
         }
+        return resources;
     }
 
     String kind() {
-        return content.path("kind").asText();
+        return content.path("kind").asString();
     }
 
     String name() {
-        return content.at("/metadata/name").asText();
+        return content.at("/metadata/name").asString();
     }
 
     /** Of the pods that it makes; missing when it makes none. */
@@ -66,7 +67,7 @@ record KubernetesResource(Path file, JsonNode content) {
     }
 
     static Map<String, String> texts(JsonNode map) {
-        return YAML.convertValue(map, new TypeReference<>() {});
+        return JsonMapper.shared().convertValue(map, new TypeReference<>() {});
     }
 
     @Override

@@ -5,19 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.CoercionAction;
-import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.type.LogicalType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +14,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.type.LogicalType;
 
 /** Reads the manifests into the classes that are made from the schemas of Kubernetes. */
 final class KubernetesSchemaTest {
@@ -41,28 +42,28 @@ final class KubernetesSchemaTest {
     private static final ObjectMapper STRICT = strict();
 
     private static ObjectMapper strict() {
-        ObjectMapper mapper = JsonMapper.builder()
+        JsonMapper.Builder mapper = JsonMapper.builder()
+                .configureForJackson2()
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                 .annotationIntrospector(new JacksonAnnotationIntrospector() {
                     private static final long serialVersionUID = 1;
 
                     /** The classes would collect unknown fields. */
                     @Override
-                    public Boolean hasAnySetter(Annotated member) {
+                    public Boolean hasAnySetter(MapperConfig<?> config, Annotated member) {
                         return false;
                     }
-                })
-                .build();
+                });
         // As an environment variable whose value is true, without quotes.
         for (var shape : List.of(CoercionInputShape.Boolean, CoercionInputShape.Integer, CoercionInputShape.Float)) {
-            mapper.coercionConfigFor(LogicalType.Textual).setCoercion(shape, CoercionAction.Fail);
+            mapper.withCoercionConfig(LogicalType.Textual, text -> text.setCoercion(shape, CoercionAction.Fail));
         }
-        return mapper;
+        return mapper.build();
     }
 
     private static void read(JsonNode resource) throws IOException, ClassNotFoundException {
-        String schema = PACKAGES.get(resource.path("apiVersion").asText()) + "."
-                + resource.path("kind").asText();
+        String schema = PACKAGES.get(resource.path("apiVersion").asString()) + "."
+                + resource.path("kind").asString();
         STRICT.treeToValue(resource, Class.forName(schema));
     }
 
@@ -101,7 +102,8 @@ final class KubernetesSchemaTest {
         assertEquals(plain.name(), kept.name());
         assertEquals(plain.content().path("spec"), kept.content().path("spec"));
 
-        String label = kept.content().at("/metadata/labels").fieldNames().next();
+        String label =
+                kept.content().at("/metadata/labels").propertyNames().iterator().next();
         assertEquals(
                 List.of("$ kubectl delete -k . --selector '!" + label + "'"),
                 Files.readAllLines(KubernetesResource.DOCKER.resolve("README.md")).stream()
@@ -120,7 +122,7 @@ final class KubernetesSchemaTest {
                         .getFirst()
                         .content()
                         .path("resources")
-                        .forEach(name -> named.add(name.asText()));
+                        .forEach(name -> named.add(name.asString("")));
                 try (Stream<Path> beside = Files.list(file.resolveSibling(""))) {
                     List<String> there = beside.filter(path -> Files.isRegularFile(path) && !path.equals(file))
                             // kubectl delete -k must not reach the backups.

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.CertificateChecks;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.NodeTlsFiles;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What schemas cannot say: the manifests fit together, and to the program, the image and the documented commands. */
 @Tag("extended") // The pods' scripts need Linux.
@@ -116,7 +116,7 @@ final class KubernetesTest {
                 .self();
         assertEquals("parley-4.parley-members", server.host());
         List<String> declared =
-                named("parley-members", of("Service", base)).content().findValuesAsText("port");
+                named("parley-members", of("Service", base)).content().findValuesAsString("port");
         for (int port : List.of(server.clientPort(), server.quorumPort(), server.electionPort())) {
             assertTrue(declared.contains(Integer.toString(port)), () -> port + " in " + declared);
         }
@@ -133,8 +133,8 @@ final class KubernetesTest {
     @Test
     @DisplayName("an alert fires for a node that the monitor cannot scrape")
     void unreachableNodesRaiseAnAlert() {
-        String job = nodes(base).content().at("/spec/serviceName").asText();
-        assertTrue(of("PrometheusRule", base).getFirst().content().findValuesAsText("expr").stream()
+        String job = nodes(base).content().at("/spec/serviceName").asString();
+        assertTrue(of("PrometheusRule", base).getFirst().content().findValuesAsString("expr").stream()
                 .anyMatch(rule -> rule.startsWith("up{job=~\"parley|" + job + "\"} == 0")));
     }
 
@@ -211,12 +211,12 @@ final class KubernetesTest {
 
     /** Adds each {@code secret/key} that a manifest wants. */
     private static void addSecrets(JsonNode node, Set<String> wanted) {
-        String name = node.path("secretName").asText(node.path("name").asText());
+        String name = node.path("secretName").asString(node.path("name").asString());
         if (node.has("key") && node.has("name")) {
-            wanted.add(name + "/" + node.path("key").asText());
+            wanted.add(name + "/" + node.path("key").asString());
         }
         node.path("items")
-                .forEach(item -> wanted.add(name + "/" + item.path("key").asText()));
+                .forEach(item -> wanted.add(name + "/" + item.path("key").asString()));
         node.forEach(child -> addSecrets(child, wanted));
     }
 
@@ -258,7 +258,7 @@ final class KubernetesTest {
         }
         JsonNode scraped = of("ServiceMonitor", base).getFirst().content().at("/spec/selector/matchLabels");
         assertEquals(
-                List.of(nodes(base).content().at("/spec/serviceName").asText()),
+                List.of(nodes(base).content().at("/spec/serviceName").asString()),
                 of("Service", base).stream()
                         .filter(service -> KubernetesResource.texts(
                                         service.content().at("/metadata/labels"))
@@ -282,22 +282,22 @@ final class KubernetesTest {
     void portsAreThere() {
         for (List<KubernetesResource> all : List.of(firstRelease, base)) {
             JsonNode ports = nodes(all).container().path("ports");
-            Set<String> names = new TreeSet<>(ports.findValuesAsText("name"));
-            Set<String> numbers = new TreeSet<>(ports.findValuesAsText("containerPort"));
+            Set<String> names = new TreeSet<>(ports.findValuesAsString("name"));
+            Set<String> numbers = new TreeSet<>(ports.findValuesAsString("containerPort"));
             assertEquals(ports.size(), names.size());
             assertEquals(ports.size(), numbers.size());
             for (KubernetesResource service : of("Service", all)) {
                 JsonNode served = service.content().at("/spec/ports");
-                assertTrue(names.containsAll(served.findValuesAsText("name")));
-                assertTrue(numbers.containsAll(served.findValuesAsText("port")));
+                assertTrue(names.containsAll(served.findValuesAsString("name")));
+                assertTrue(numbers.containsAll(served.findValuesAsString("port")));
             }
             Set<String> either = new TreeSet<>(names);
             either.addAll(numbers);
-            assertTrue(either.containsAll(nodes(all).container().findValuesAsText("port")));
+            assertTrue(either.containsAll(nodes(all).container().findValuesAsString("port")));
             for (String kind : List.of("NetworkPolicy", "ServiceMonitor")) {
                 of(kind, all)
                         .forEach(one ->
-                                assertTrue(either.containsAll(one.content().findValuesAsText("port"))));
+                                assertTrue(either.containsAll(one.content().findValuesAsString("port"))));
             }
         }
     }
@@ -307,14 +307,14 @@ final class KubernetesTest {
     void probesAskWhatNodesAnswer() {
         for (List<KubernetesResource> all : List.of(firstRelease, base)) {
             JsonNode container = nodes(all).container();
-            boolean hasTls = container.path("env").findValuesAsText("name").contains("PARLEY_TLS_MODE");
+            boolean hasTls = container.path("env").findValuesAsString("name").contains("PARLEY_TLS_MODE");
             Map.of("startupProbe", "/livez", "livenessProbe", "/livez", "readinessProbe", "/readyz")
                     .forEach((probe, path) -> {
                         JsonNode request = container.path(probe).path("httpGet");
-                        assertEquals(path, request.path("path").asText(), probe);
+                        assertEquals(path, request.path("path").asString(), probe);
                         assertEquals(
                                 hasTls ? "HTTPS" : "HTTP",
-                                request.path("scheme").asText("HTTP"),
+                                request.path("scheme").asString("HTTP"),
                                 probe);
                     });
         }
@@ -324,7 +324,7 @@ final class KubernetesTest {
     @DisplayName("alerts use metrics that the manual explains")
     void alertsUseDocumentedMetrics() throws Exception {
         String manual = Files.readString(Path.of("../..", "docs", "operating", "metrics.md"));
-        List<String> rules = of("PrometheusRule", base).getFirst().content().findValuesAsText("expr");
+        List<String> rules = of("PrometheusRule", base).getFirst().content().findValuesAsString("expr");
         assertFalse(rules.isEmpty());
         for (String rule : rules) {
             METRIC.matcher(rule).results().forEach(metric -> assertTrue(manual.contains(metric.group()), rule));

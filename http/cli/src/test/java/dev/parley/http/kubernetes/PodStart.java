@@ -1,6 +1,5 @@
 package dev.parley.http.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a pod does when it starts, with a stand-in for {@code parley}.
@@ -37,9 +37,9 @@ record PodStart(List<String> calls, Map<String, String> environment) {
             throws IOException, InterruptedException {
         JsonNode container = nodes.container();
         for (JsonNode mount : container.path("volumeMounts")) {
-            Path path = below(root, mount.path("mountPath").asText());
+            Path path = below(root, mount.path("mountPath").asString());
             Files.createDirectories(path.getParent());
-            String secret = secretOf(nodes, mount.path("name").asText());
+            String secret = secretOf(nodes, mount.path("name").asString());
             if (secret.isEmpty()) {
                 Files.createDirectories(path);
             } else {
@@ -50,8 +50,8 @@ record PodStart(List<String> calls, Map<String, String> environment) {
         environment.replaceAll(
                 (name, value) -> value.startsWith("/") ? below(root, value).toString() : value);
         List<String> command = new ArrayList<>();
-        container.path("command").forEach(word -> command.add(word.asText()));
-        container.path("args").forEach(word -> command.add(word.asText()));
+        container.path("command").forEach(word -> command.add(word.asString("")));
+        container.path("args").forEach(word -> command.add(word.asString("")));
         Path bin = root.resolve("bin");
         StandIn.write(bin.resolve("parley"), PARLEY);
         return read(StandIn.run(command, root, List.of(bin, KubernetesResource.DOCKER.resolve("bin")), environment));
@@ -63,8 +63,8 @@ record PodStart(List<String> calls, Map<String, String> environment) {
 
     private static String secretOf(KubernetesResource nodes, String volume) {
         for (JsonNode candidate : nodes.pod().at("/spec/volumes")) {
-            if (candidate.path("name").asText().equals(volume)) {
-                return candidate.at("/secret/secretName").asText();
+            if (candidate.path("name").asString().equals(volume)) {
+                return candidate.at("/secret/secretName").asString();
             }
         }
         return "";
@@ -76,15 +76,15 @@ record PodStart(List<String> calls, Map<String, String> environment) {
         Map<String, String> own = new HashMap<>();
         for (JsonNode variable : container.path("env")) {
             String value =
-                    switch (variable.at("/valueFrom/fieldRef/fieldPath").asText()) {
+                    switch (variable.at("/valueFrom/fieldRef/fieldPath").asString()) {
                         case "metadata.name" -> pod;
                         case "metadata.namespace" -> "default";
-                        default -> variable.path("value").asText("a-secret-of-sixteen");
+                        default -> variable.path("value").asString("a-secret-of-sixteen");
                     };
             for (var earlier : own.entrySet()) {
                 value = value.replace("$(" + earlier.getKey() + ")", earlier.getValue());
             }
-            own.put(variable.path("name").asText(), value);
+            own.put(variable.path("name").asString(), value);
         }
         all.putAll(own);
         return all;

@@ -114,7 +114,7 @@ final class SecurePortTest {
                 String type = HttpReply.read(socket.getInputStream(), false)
                         .json()
                         .path("type")
-                        .asText();
+                        .asString();
                 answered.put(path, type.substring(type.lastIndexOf(':') + 1));
             }
             assertEquals(problems, answered);

@@ -1,11 +1,11 @@
 package dev.parley.client.bind;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Finds values in a tree whose keys may span several levels: {@code {"db":{"pool":20}}} and {@code {"db.pool":20}} both set {@code

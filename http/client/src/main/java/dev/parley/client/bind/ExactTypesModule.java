@@ -1,28 +1,17 @@
 package dev.parley.client.bind;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
-import com.fasterxml.jackson.databind.deser.Deserializers;
-import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.type.ArrayType;
-import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.Month;
 import java.time.MonthDay;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
@@ -32,15 +21,32 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.Deserializers;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.std.StdScalarDeserializer;
+import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.type.ArrayType;
+import tools.jackson.databind.type.ReferenceType;
 
-/** Replaces Jackson's lenient conversions with those of {@link ExactScalars}, and adds {@code Optional} and {@code java.time}. */
+/** Replaces Jackson's lenient conversions with those of {@link ExactScalars}, also for {@code Optional} and {@code java.time}. */
 final class ExactTypesModule extends SimpleModule {
     private static final long serialVersionUID = 1;
 
@@ -49,6 +55,8 @@ final class ExactTypesModule extends SimpleModule {
         addTimes();
         add("true or false", ExactScalars::toBoolean, boolean.class, Boolean.class);
         add("one character", ExactScalars::toChar, char.class, Character.class);
+        // Jackson would turn the empty path into null.
+        add("a value of type Path", ExactTypesModule::path, Path.class);
         addDeserializer(OptionalInt.class, new OptionalReader<>(Integer.class, OptionalInt::of, OptionalInt.empty()));
         addDeserializer(OptionalLong.class, new OptionalReader<>(Long.class, OptionalLong::of, OptionalLong.empty()));
         addDeserializer(
@@ -103,6 +111,21 @@ final class ExactTypesModule extends SimpleModule {
         add("a day of the year such as --01-31", MonthDay::parse, MonthDay.class);
         add("a time zone such as Europe/Paris", ZoneId::of, ZoneId.class);
         add("an offset such as +01:00", ZoneOffset::of, ZoneOffset.class);
+        // Unlike for other enums, Jackson would accept a number here, and count the months from 0.
+        add(
+                "one of " + Arrays.toString(Month.values()),
+                text -> Month.valueOf(text.toUpperCase(Locale.ROOT)),
+                Month.class);
+    }
+
+    private static Path path(String text) {
+        if (text.regionMatches(true, 0, "file:", 0, "file:".length())) {
+            return Path.of(URI.create(text));
+        }
+        if (text.contains("://")) {
+            throw new IllegalArgumentException();
+        }
+        return Path.of(text);
     }
 
     private static String range(long min, long max) {
@@ -123,19 +146,28 @@ final class ExactTypesModule extends SimpleModule {
         super.setupModule(context);
         context.addDeserializers(new Deserializers.Base() {
             @Override
-            public @Nullable JsonDeserializer<?> findBeanDeserializer(
-                    JavaType type, DeserializationConfig config, BeanDescription description) {
+            public @Nullable ValueDeserializer<?> findReferenceDeserializer(
+                    ReferenceType type,
+                    DeserializationConfig config,
+                    BeanDescription.Supplier description,
+                    @Nullable TypeDeserializer contentTypeReader,
+                    @Nullable ValueDeserializer<?> contentReader) {
                 return type.hasRawClass(Optional.class)
                         ? new OptionalReader<Object, Optional<?>>(
                                 type.containedTypeOrUnknown(0), Optional::ofNullable, Optional.empty())
                         : null;
             }
+
+            @Override
+            public boolean hasDeserializerFor(DeserializationConfig config, Class<?> type) {
+                return type == Optional.class;
+            }
         });
-        context.addBeanDeserializerModifier(new PrimitiveArrays());
+        context.addDeserializerModifier(new PrimitiveArrays());
     }
 
     /** A value that a reader of this module refuses. Unlike Jackson's messages, its message does not quote the value. */
-    static final class Mismatch extends JsonMappingException {
+    static final class Mismatch extends DatabindException {
         private static final long serialVersionUID = 1;
 
         Mismatch(JsonParser parser, String expected) {
@@ -144,10 +176,9 @@ final class ExactTypesModule extends SimpleModule {
     }
 
     private static final class ScalarReader<T> extends StdScalarDeserializer<T> {
-        private static final long serialVersionUID = 1;
 
         private final String expected;
-        private final transient Function<String, T> convert;
+        private final Function<String, T> convert;
 
         ScalarReader(Class<T> type, String expected, Function<String, T> convert) {
             super(type);
@@ -156,11 +187,11 @@ final class ExactTypesModule extends SimpleModule {
         }
 
         @Override
-        public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        public T deserialize(JsonParser parser, DeserializationContext context) {
             if (!parser.currentToken().isScalarValue()) {
                 throw new Mismatch(parser, expected);
             }
-            String text = parser.getText();
+            String text = parser.getString();
             try {
                 // Properties files keep trailing spaces. A single character may be a space itself.
                 return convert.apply(text.length() > 1 ? text.strip() : text);
@@ -170,7 +201,7 @@ final class ExactTypesModule extends SimpleModule {
         }
 
         @Override
-        public @Nullable T getNullValue(DeserializationContext context) throws Mismatch {
+        public @Nullable T getNullValue(DeserializationContext context) {
             if (handledType().isPrimitive()) {
                 throw new Mismatch(context.getParser(), expected);
             }
@@ -178,7 +209,7 @@ final class ExactTypesModule extends SimpleModule {
         }
     }
 
-    private static final class OptionalReader<C, T> extends JsonDeserializer<T> {
+    private static final class OptionalReader<C, T> extends ValueDeserializer<T> {
         private final Type contentType;
         private final Function<C, T> present;
         private final T empty;
@@ -190,11 +221,11 @@ final class ExactTypesModule extends SimpleModule {
         }
 
         @Override
-        public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+        public T deserialize(JsonParser parser, DeserializationContext context) {
             JavaType type = context.getTypeFactory().constructType(contentType);
             // Properties and env files can only write null as an empty string.
             if (parser.hasToken(JsonToken.VALUE_STRING)
-                    && parser.getTextLength() == 0
+                    && parser.getStringLength() == 0
                     && !type.getRawClass().isAssignableFrom(String.class)) {
                 return empty;
             }
@@ -208,22 +239,22 @@ final class ExactTypesModule extends SimpleModule {
     }
 
     /** Jackson converts the elements of primitive arrays itself, bypassing the readers above. */
-    private static final class PrimitiveArrays extends BeanDeserializerModifier {
+    private static final class PrimitiveArrays extends ValueDeserializerModifier {
         private static final long serialVersionUID = 1;
 
         @Override
-        public JsonDeserializer<?> modifyArrayDeserializer(
+        public ValueDeserializer<?> modifyArrayDeserializer(
                 DeserializationConfig config,
                 ArrayType type,
-                BeanDescription description,
-                JsonDeserializer<?> standard) {
+                BeanDescription.Supplier description,
+                ValueDeserializer<?> standard) {
             JavaType element = type.getContentType();
             if (!element.isPrimitive()) {
                 return standard;
             }
-            return new JsonDeserializer<Object>() {
+            return new ValueDeserializer<Object>() {
                 @Override
-                public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+                public Object deserialize(JsonParser parser, DeserializationContext context) {
                     if (!parser.isExpectedStartArrayToken()) {
                         return standard.deserialize(parser, context); // Base64 for byte[], a string for char[]
                     }

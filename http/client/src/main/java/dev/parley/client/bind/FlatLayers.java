@@ -1,9 +1,5 @@
 package dev.parley.client.bind;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -11,6 +7,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Spells out each layer as a list of properties, with the names that a node gives them in Spring Cloud Config's protocol. */
 public final class FlatLayers {
@@ -36,7 +36,7 @@ public final class FlatLayers {
             }
             ArrayNode properties = flatLayers
                     .addObject()
-                    .put("prefix", layer.path("prefix").asText())
+                    .put("prefix", layer.path("prefix").asString(""))
                     .putArray("properties");
             values.forEach((name, value) -> spellOut(name, value, false, properties));
         }
@@ -70,7 +70,7 @@ public final class FlatLayers {
         if (value.isObject() && value.isEmpty() && !keepsEmptyMaps) {
             return;
         }
-        if (value.isNull() || (value.isContainerNode() && value.isEmpty())) {
+        if (value.isNull() || (value.isContainer() && value.isEmpty())) {
             properties.addObject().put("name", name).put("value", "");
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
@@ -85,7 +85,7 @@ public final class FlatLayers {
             value.properties()
                     .forEach(member ->
                             spellOut(join(name, member.getKey()), member.getValue(), keepsEmptyMaps, properties));
-        } else if (value.isTextual() || value.isBoolean() || value.isIntegralNumber()) {
+        } else if (value.isString() || value.isBoolean() || value.isIntegralNumber()) {
             properties.addObject().put("name", name).set("value", value);
         } else {
             String digits = new String(VerbatimJson.write(value), StandardCharsets.UTF_8);

@@ -1,7 +1,5 @@
 package dev.parley.client.bind;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the values that a stronger layer overrides in a way that only the bound type reveals, so that a node cannot leave them out. {@code
@@ -46,7 +46,7 @@ public final class OverriddenValues {
     }
 
     private void findOverridden(String bound, JavaType type) {
-        var shaper = new TreeShaper(ValueBinder.MAPPER.getDeserializationConfig());
+        var shaper = new TreeShaper(ValueBinder.MAPPER.deserializationConfig());
         Map<String, Map<String, Integer>> byTarget = new HashMap<>();
         ranksBelow(bound).forEach((name, rank) -> {
             TreeShaper.Target target = shaper.target(bound.isEmpty() ? name : name.substring(bound.length() + 1), type);

@@ -1,17 +1,5 @@
 package dev.parley.client.bind;
 
-import com.fasterxml.jackson.databind.AnnotationIntrospector;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyName;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.type.TypeFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,6 +11,19 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyName;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.type.TypeFactory;
 
 /**
  * Rewrites stored values into the JSON that Jackson expects for a type. One instance shapes one value.
@@ -224,25 +225,27 @@ final class TreeShaper {
     /** Whatever has a deserializer of its own gets the stored JSON unchanged. */
     private List<Member> introspect(JavaType type) {
         AnnotationIntrospector annotations = config.getAnnotationIntrospector();
-        BeanDescription description = config.introspect(type);
-        if (annotations.findDeserializer(description.getClassInfo()) != null) {
+        ClassIntrospector classes = config.classIntrospectorInstance();
+        BeanDescription description =
+                classes.introspectForDeserialization(type, classes.introspectClassAnnotations(type));
+        if (annotations.findDeserializer(config, description.getClassInfo()) != null) {
             return List.of();
         }
         List<Member> members = new ArrayList<>();
         for (BeanPropertyDefinition property : description.findProperties()) {
             AnnotatedMember mutator = property.getMutator();
-            if (mutator == null || annotations.findUnwrappingNameTransformer(mutator) != null) {
+            if (mutator == null || annotations.findUnwrappingNameTransformer(config, mutator) != null) {
                 continue;
             }
             List<String> spellings = new ArrayList<>(List.of(property.getName()));
-            List<PropertyName> aliases = annotations.findPropertyAliases(mutator);
+            List<PropertyName> aliases = annotations.findPropertyAliases(config, mutator);
             if (aliases != null) {
                 aliases.forEach(alias -> spellings.add(alias.getSimpleName()));
             }
-            boolean custom = annotations.findDeserializer(mutator) != null;
+            boolean custom = annotations.findDeserializer(config, mutator) != null;
             JavaType memberType = custom ? TypeFactory.unknownType() : property.getPrimaryType();
             boolean required = type.isRecordType()
-                    && !annotations.hasIgnoreMarker(mutator)
+                    && !annotations.hasIgnoreMarker(config, mutator)
                     && !description.getIgnoredPropertyNames().contains(property.getName())
                     && !OPTIONALS.contains(property.getRawPrimaryType());
             members.add(new Member(property.getName(), spellings, memberType, required));

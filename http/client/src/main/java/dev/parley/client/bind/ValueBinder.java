@@ -1,20 +1,22 @@
 package dev.parley.client.bind;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.ValueInstantiationException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Makes an instance of a program's type from stored values, or refuses them with a reason. */
 public enum ValueBinder {
@@ -24,11 +26,13 @@ public enum ValueBinder {
     /** A record component without a value is null, so the record's constructor can supply a default. Primitives are required. */
     PASSING_NULL;
 
-    static final JsonMapper MAPPER = JsonMapper.builder()
+    private static final String UNCONVERTIBLE = "the value cannot be converted to the target type";
+
+    static final JsonMapper MAPPER = VerbatimJson.valueMapper()
             // Another program, or the next version of this one, may need the other values.
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+            .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
             .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
             // These three cover the types that Jackson still converts itself, such as JsonNode and AtomicLong.
             .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -47,7 +51,7 @@ public enum ValueBinder {
         if (fragments.isEmpty() && TreeShaper.isScalar(target)) {
             throw new UnbindableValue("", TreeShaper.NOT_SET);
         }
-        TreeShaper shaper = new TreeShaper(MAPPER.getDeserializationConfig());
+        TreeShaper shaper = new TreeShaper(MAPPER.deserializationConfig());
         JsonNode shaped = shaper.shape(
                 fragments.isEmpty() ? List.of(JsonNodeFactory.instance.objectNode()) : fragments, target, "");
         if (this == REQUIRING_MEMBERS && (shaped.isNull() || !shaper.missing().isEmpty())) {
@@ -57,16 +61,21 @@ public enum ValueBinder {
             // Jackson reads text rather than the tree, because only then do its readers see the digits as they were
             // stored.
             return MAPPER.readValue(VerbatimJson.write(shaped), target);
-        } catch (JsonMappingException unfit) {
+        } catch (JacksonException unfit) {
             throw refusal(unfit, shaper.missing());
-        } catch (IOException overLimit) {
-            throw new UnbindableValue("", "the value is nested too deeply, or has a number or a name that is too long");
         }
     }
 
     /** Jackson's exception is never kept as the cause, because its message quotes the value. */
-    private static IllegalArgumentException refusal(JsonMappingException unfit, List<String> missing) {
+    private static IllegalArgumentException refusal(JacksonException unfit, List<String> missing) {
         String path = path(unfit);
+        if (unfit instanceof StreamConstraintsException || unfit instanceof StreamReadException) {
+            return new UnbindableValue(
+                    path,
+                    path.isEmpty()
+                            ? "the value is nested too deeply, or has a number or a name that is too long"
+                            : UNCONVERTIBLE);
+        }
         if (unfit instanceof ExactTypesModule.Mismatch) {
             return new UnbindableValue(path, unfit.getOriginalMessage());
         }
@@ -79,21 +88,23 @@ public enum ValueBinder {
         }
         boolean ofJdkType =
                 unfit instanceof ValueInstantiationException failed && TreeShaper.isScalar(failed.getType());
-        if (!ofJdkType && unfit.getCause() instanceof RuntimeException thrown) {
+        if (!ofJdkType
+                && unfit.getCause() instanceof RuntimeException thrown
+                && !(thrown instanceof JacksonException)) {
             String message = thrown.getMessage() == null ? thrown.toString() : thrown.getMessage();
             String hint = missing.isEmpty() ? "" : " (" + String.join(", ", missing) + ": " + TreeShaper.NOT_SET + ")";
             return new IllegalArgumentException(message + hint, thrown);
         }
-        return new UnbindableValue(path, "the value cannot be converted to the target type");
+        return new UnbindableValue(path, UNCONVERTIBLE);
     }
 
-    private static String path(JsonMappingException unfit) {
+    private static String path(JacksonException unfit) {
         StringBuilder path = new StringBuilder();
-        for (JsonMappingException.Reference step : unfit.getPath()) {
-            if (step.getFieldName() == null) {
+        for (JacksonException.Reference step : unfit.getPath()) {
+            if (step.getPropertyName() == null) {
                 path.append('[').append(step.getIndex()).append(']');
             } else {
-                path.append(path.isEmpty() ? "" : "/").append(step.getFieldName());
+                path.append(path.isEmpty() ? "" : "/").append(step.getPropertyName());
             }
         }
         return path.toString();

@@ -1,20 +1,18 @@
 package dev.parley.client.bind;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Reads and writes JSON trees in which every number keeps its text. Jackson's own trees turn {@code 1.10} into {@code 1.1} or {@code
@@ -24,11 +22,15 @@ public final class VerbatimJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Pattern PLAIN_LONG = Pattern.compile("0|-?[1-9][0-9]{0,17}");
 
-    /** Above Jackson's default, because responses wrap stored values in a few more levels. */
-    private static final int DEPTH_MAX = 1_100;
+    /** The deepest value that can be bound or encoded. */
+    private static final int VALUE_DEPTH_MAX = 1_000;
+
+    /** Responses wrap stored values in a few more levels. */
+    private static final int DEPTH_MAX = VALUE_DEPTH_MAX + 100;
 
     /** One unusual value must not make a whole response unreadable; it is refused when it is bound. */
     private static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
+            .configureForJackson2()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNumberLength(Integer.MAX_VALUE)
                     .maxNameLength(Integer.MAX_VALUE)
@@ -40,24 +42,34 @@ public final class VerbatimJson {
 
     private VerbatimJson() {}
 
+    /** Starts a mapper for a program's types. Jackson 2's conventions keep the names, the order and the notation of what programs have stored. */
+    static JsonMapper.Builder valueMapper() {
+        return JsonMapper.builder(JsonFactory.builder()
+                        .configureForJackson2()
+                        .streamReadConstraints(StreamReadConstraints.builder()
+                                .maxNestingDepth(VALUE_DEPTH_MAX)
+                                .build())
+                        .streamWriteConstraints(StreamWriteConstraints.builder()
+                                .maxNestingDepth(VALUE_DEPTH_MAX)
+                                .build())
+                        .build())
+                .configureForJackson2();
+    }
+
     /** Returns a missing node if the text is not JSON. */
     public static JsonNode parse(byte[] text) {
         try (JsonParser parser = MAPPER.createParser(text)) {
             return parser.nextToken() == null ? NODES.missingNode() : read(parser);
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             return NODES.missingNode();
         }
     }
 
     public static byte[] write(JsonNode tree) {
-        try {
-            return MAPPER.writeValueAsBytes(tree);
-        } catch (JsonProcessingException tooDeep) {
-            throw new UncheckedIOException(tooDeep);
-        }
+        return MAPPER.writeValueAsBytes(tree);
     }
 
-    private static JsonNode read(JsonParser parser) throws IOException {
+    private static JsonNode read(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 ObjectNode object = NODES.objectNode();
@@ -75,8 +87,8 @@ public final class VerbatimJson {
                 }
                 yield array;
             }
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser.getText());
-            case VALUE_STRING -> NODES.textNode(parser.getText());
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser.getString());
+            case VALUE_STRING -> NODES.stringNode(parser.getString());
             case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
             default -> NODES.nullNode();
         };

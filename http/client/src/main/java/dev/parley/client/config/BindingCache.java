@@ -1,8 +1,5 @@
 package dev.parley.client.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.bind.VerbatimJson;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -25,6 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The file that holds the last state which one binding applied. A cache that cannot be read or written causes a warning and no failure,
@@ -93,7 +93,7 @@ public final class BindingCache {
             }
             try {
                 JsonNode json = VerbatimJson.parse(Files.readAllBytes(file));
-                if (json.path("format").asInt() == FORMAT
+                if (json.path("format").asInt(0) == FORMAT
                         && json.path("fragments").isArray()) {
                     JsonNode attempt = json.path("attempt");
                     contents = new Contents(
@@ -101,8 +101,8 @@ public final class BindingCache {
                             json.has("started") ? decode(json.path("started")) : null,
                             attempt.isObject()
                                     ? new Attempt(
-                                            attempt.path("digest").asText(),
-                                            attempt.path("pid").asLong())
+                                            attempt.path("digest").asString(""),
+                                            attempt.path("pid").asLong(0))
                                     : null);
                     return Optional.ofNullable(contents.newest());
                 }
@@ -291,9 +291,9 @@ public final class BindingCache {
         Map<String, String> scopes = new HashMap<>();
         json.path("scopes")
                 .properties()
-                .forEach(scope -> scopes.put(scope.getKey(), scope.getValue().asText()));
+                .forEach(scope -> scopes.put(scope.getKey(), scope.getValue().asString("")));
         Set<String> secrets = new HashSet<>();
-        json.path("secrets").forEach(secret -> secrets.add(secret.asText()));
-        return new BoundState(json.path("revision").asLong(), fragments, scopes, secrets);
+        json.path("secrets").forEach(secret -> secrets.add(secret.asString("")));
+        return new BoundState(json.path("revision").asLong(0), fragments, scopes, secrets);
     }
 }

@@ -1,6 +1,5 @@
 package dev.parley.client.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.instance.InstanceConfig;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The configuration of one binding at one revision.

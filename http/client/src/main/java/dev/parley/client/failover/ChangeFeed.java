@@ -1,8 +1,5 @@
 package dev.parley.client.failover;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -10,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The changes of a range, each revision once and in order, whatever happens to nodes and connections. The feed fixes its first revision
@@ -96,7 +96,7 @@ public final class ChangeFeed implements AutoCloseable {
                 delivered = Math.max(delivered, Long.parseLong(event.id()));
             } else if (event.name().equals("lagged")) {
                 close();
-                long first = data(event).path("compacted_revision").asLong();
+                long first = data(event).path("compacted_revision").asLong(0);
                 throw compacted(first, "The history before revision " + first + " was compacted");
             } else if (event.name().isEmpty() && Long.parseLong(event.id()) > delivered) {
                 delivered = Long.parseLong(event.id());

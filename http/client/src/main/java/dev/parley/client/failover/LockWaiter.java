@@ -1,10 +1,10 @@
 package dev.parley.client.failover;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Waits for a lock, a semaphore's permit or a leadership, and keeps its place in the queue when nodes or connections fail.
@@ -61,8 +61,8 @@ public final class LockWaiter {
         long began = System.nanoTime();
         while (true) {
             JsonNode grant = awaitGrant(remaining(wait, began));
-            String fence = fencePrefix + grant.path("token").asText();
-            var lease = new LeaseRenewer(failover, grant.path("lease").asText(), ttl, fence);
+            String fence = fencePrefix + grant.path("token").asString("");
+            var lease = new LeaseRenewer(failover, grant.path("lease").asString(""), ttl, fence);
             place = lease;
             try {
                 lease.renew(timeouts.isOnePass() ? timeouts.attempt() : timeouts.total());
@@ -105,7 +105,7 @@ public final class LockWaiter {
             byte[] body = failover.send(sent, RequestTimeouts.within(WITHDRAWAL_TIMEOUT))
                     .body();
             place = new LeaseRenewer(
-                    failover, failover.transport().parse(body).path("lease").asText(), ttl, "");
+                    failover, failover.transport().parse(body).path("lease").asString(""), ttl, "");
         } catch (RuntimeException unreachable) {
             // The place, if there is one, ends with its lease.
         } finally {
@@ -130,7 +130,7 @@ public final class LockWaiter {
                 if (response.status() != QUEUED) {
                     return json;
                 }
-                place = new LeaseRenewer(failover, json.path("lease").asText(), ttl, "");
+                place = new LeaseRenewer(failover, json.path("lease").asString(""), ttl, "");
                 failures = 0;
             } catch (RequestFailure failure) {
                 recover(failure, remaining(wait, began));

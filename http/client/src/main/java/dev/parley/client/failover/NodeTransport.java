@@ -1,12 +1,12 @@
 package dev.parley.client.failover;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
+import tools.jackson.databind.JsonNode;
 
 /** Carries single requests to single nodes. A transport never retries, and may block: {@link Failover} limits all waiting. */
 public interface NodeTransport {

@@ -1,9 +1,9 @@
 package dev.parley.client.failover;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** A request that did not succeed. The Java client and the command line translate this into their own exceptions. */
 public final class RequestFailure extends RuntimeException {
@@ -24,8 +24,8 @@ public final class RequestFailure extends RuntimeException {
     /** An error response. @param problem the body, or a missing node if the body is not JSON */
     public record Rejection(int status, byte[] body, JsonNode problem) {
         String summary() {
-            return status + " " + problem.path("title").asText("(no reason given)") + ": "
-                    + problem.path("detail").asText("");
+            return status + " " + problem.path("title").asString("(no reason given)") + ": "
+                    + problem.path("detail").asString("");
         }
     }
 
@@ -75,7 +75,7 @@ public final class RequestFailure extends RuntimeException {
 
     /** Whether a node refused the request with one of these problem types, such as {@code lock-held}. */
     public boolean is(String... types) {
-        String type = rejection == null ? "" : rejection.problem().path("type").asText();
+        String type = rejection == null ? "" : rejection.problem().path("type").asString("");
         return List.of(types).contains(type.substring(type.lastIndexOf(':') + 1));
     }
 }

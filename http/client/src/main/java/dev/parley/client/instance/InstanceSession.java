@@ -1,7 +1,5 @@
 package dev.parley.client.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.client.instance.ConfigVersion.Origin;
 import dev.parley.client.instance.ReportLedger.Account;
 import java.time.Duration;
@@ -13,6 +11,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Sends the requests of an {@link InstanceMachine} on a thread of its own, so that an outage never delays the program's recovery. It keeps

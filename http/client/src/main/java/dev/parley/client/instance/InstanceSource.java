@@ -1,8 +1,8 @@
 package dev.parley.client.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.ClientRequest;
 import java.time.Duration;
+import tools.jackson.databind.JsonNode;
 
 /** The I/O of an {@link InstanceSession}, which calls all methods on its own thread. A request that fails or is interrupted throws. */
 public interface InstanceSource<T extends InstanceConfig> {

@@ -1,8 +1,5 @@
 package dev.parley.client.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.instance.ConfigVersion.Origin;
 import dev.parley.client.instance.Poll.Verdict;
@@ -18,6 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Translates verdicts into separate requests: a trial for each roll-out, and an ack for each layer.
@@ -167,13 +167,13 @@ final class LegacyReports {
         JsonNode response = source.report(poll.withEnding(post("/v1/config-trials", body)));
 
         trial.isAnnounced = true;
-        interval = Duration.ofSeconds(Math.max(response.path("interval_ms").asLong() / 1_000, 2));
-        if (response.path("rejected").asBoolean() && trial.rejection.isEmpty()) {
-            reject(rollout, response.path("reason").asText());
+        interval = Duration.ofSeconds(Math.max(response.path("interval_ms").asLong(0) / 1_000, 2));
+        if (response.path("rejected").asBoolean(false) && trial.rejection.isEmpty()) {
+            reject(rollout, response.path("reason").asString(""));
         }
         trial.isOver = response.isMissingNode()
                 || Set.of("finished", "stopped", "aborted")
-                        .contains(response.path("state").asText());
+                        .contains(response.path("state").asString(""));
         mustReadAgain |= trial.isOver;
     }
 

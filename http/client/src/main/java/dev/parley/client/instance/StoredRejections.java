@@ -1,15 +1,15 @@
 package dev.parley.client.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.instance.ConfigVersion.Origin;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON in which a process leaves its undelivered rejections of roll-outs to the next one. */
 final class StoredRejections {
@@ -45,7 +45,7 @@ final class StoredRejections {
             if (old.getKey().matches("[0-9]{1,18}")) {
                 var version =
                         new ConfigVersion(Origin.LEGACY, "", false, 0, Map.of(), Set.of(Long.valueOf(old.getKey())));
-                rejections.add(new Rejection(version, null, old.getValue().asText()));
+                rejections.add(new Rejection(version, null, old.getValue().asString("")));
             }
         }
         for (JsonNode json : stored) {
@@ -54,7 +54,7 @@ final class StoredRejections {
                 ConfigVersion running = json.has("running") ? read(json.path("running")) : null;
                 boolean isLate = json.path("version").equals(json.path("running"));
                 rejections.add(new Rejection(
-                        version, isLate ? version : running, json.path("reason").asText()));
+                        version, isLate ? version : running, json.path("reason").asString("")));
             }
         }
         return rejections;
@@ -62,12 +62,12 @@ final class StoredRejections {
 
     private static ConfigVersion read(JsonNode json) {
         Set<Long> rollouts = new HashSet<>();
-        json.path("rollouts").forEach(id -> rollouts.add(id.asLong()));
+        json.path("rollouts").forEach(id -> rollouts.add(id.asLong(0)));
         return new ConfigVersion(
-                json.path("legacy").asBoolean() ? Origin.LEGACY : Origin.POLL,
-                json.path("etag").asText().replaceAll("[^!-~]", ""),
-                json.path("stable").asBoolean(),
-                json.path("revision").asLong(),
+                json.path("legacy").asBoolean(false) ? Origin.LEGACY : Origin.POLL,
+                json.path("etag").asString("").replaceAll("[^!-~]", ""),
+                json.path("stable").asBoolean(false),
+                json.path("revision").asLong(0),
                 Map.of(),
                 rollouts);
     }

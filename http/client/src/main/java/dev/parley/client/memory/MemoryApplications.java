@@ -2,9 +2,6 @@ package dev.parley.client.memory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLDecoder;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,6 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves the layers of applications to bindings, and remembers what each binding has made of them. */
 final class MemoryApplications {
@@ -86,9 +86,9 @@ final class MemoryApplications {
                 // As on a node, the entry that was changed last wins between db/pool and db.pool.
                 entries.select(layer).stream()
                         .sorted(Comparator.comparingLong(
-                                entry -> entry.path("mod_revision").asLong()))
+                                entry -> entry.path("mod_revision").asLong(0)))
                         .forEach(entry -> values.set(
-                                entry.path("path").asText().substring(prefix.length()), entry.path("value")));
+                                entry.path("path").asString("").substring(prefix.length()), entry.path("value")));
                 if (owner.equals(SHARED) || !values.isEmpty()) {
                     layers.add(layer);
                 }

@@ -1,12 +1,12 @@
 package dev.parley.client.memory;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves the entries of the configuration. Every change that meets its conditions is committed at once. */
 final class MemoryConfig {
@@ -35,7 +35,7 @@ final class MemoryConfig {
 
     MemoryResponse serveRelease(MemoryRequest request) {
         JsonNode release = request.json();
-        long since = release.at("/unchanged/since").asLong();
+        long since = release.at("/unchanged/since").asLong(0);
         for (JsonNode prefix : release.at("/unchanged/prefixes")) {
             if (!entries.eventsAfter(since, MemoryResponse.object().set("prefix", prefix))
                     .isEmpty()) {
@@ -48,10 +48,10 @@ final class MemoryConfig {
     private MemoryResponse commit(MemoryRequest request, Iterable<JsonNode> changes) {
         NavigableSet<String> paths = new TreeSet<>();
         entries.select(MemoryResponse.object())
-                .forEach(entry -> paths.add(entry.path("path").asText()));
+                .forEach(entry -> paths.add(entry.path("path").asString("")));
         for (JsonNode change : changes) {
-            String path = change.path("path").asText();
-            request.checkPrecondition(entries.get(path).path("mod_revision").asLong());
+            String path = change.path("path").asString("");
+            request.checkPrecondition(entries.get(path).path("mod_revision").asLong(0));
             if (change.has("value")) {
                 paths.add(path);
             } else {

@@ -1,11 +1,11 @@
 package dev.parley.client.memory;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves keys and transactions. */
 final class MemoryKeys {
@@ -34,7 +34,7 @@ final class MemoryKeys {
         if (request.is("GET")) {
             return query.has("key") ? read(keys.get(request.rest())) : MemoryResponse.ok(list(query));
         }
-        request.checkPrecondition(keys.get(request.rest()).path("mod_revision").asLong());
+        request.checkPrecondition(keys.get(request.rest()).path("mod_revision").asLong(0));
         leases.requireIfNamed(query);
         revision.incrementAndGet();
         if (request.is("DELETE")) {
@@ -58,8 +58,8 @@ final class MemoryKeys {
         }
         return MemoryResponse.of(
                         200,
-                        Base64.getDecoder().decode(item.path("value_base64").asText()))
-                .with("Content-Type", item.path("content_type").asText())
+                        Base64.getDecoder().decode(item.path("value_base64").asString("")))
+                .with("Content-Type", item.path("content_type").asString(""))
                 .with("ETag", item.path("mod_revision"))
                 .with("Parley-Create-Revision", item.path("create_revision"))
                 .with("Parley-Version", item.path("version"));
@@ -78,7 +78,7 @@ final class MemoryKeys {
         MemoryRules.checkTransaction(transaction);
         boolean succeeded = true;
         for (JsonNode comparison : transaction.path("compare")) {
-            succeeded &= holds(comparison, keys.get(comparison.path("key").asText()));
+            succeeded &= holds(comparison, keys.get(comparison.path("key").asString("")));
         }
         JsonNode branch = transaction.path(succeeded ? "success" : "failure");
         branch.findValues("put").forEach(leases::requireIfNamed);
@@ -93,13 +93,13 @@ final class MemoryKeys {
     }
 
     private static boolean holds(JsonNode comparison, JsonNode item) {
-        return switch (comparison.path("target").asText()) {
+        return switch (comparison.path("target").asString("")) {
             case "value" -> comparison.path("value_base64").equals(item.path("value_base64"));
             case "version" ->
-                item.path("version").asLong() > comparison.path("version").asLong();
+                item.path("version").asLong(0) > comparison.path("version").asLong(0);
             default ->
-                item.path("mod_revision").asLong()
-                        == comparison.path("mod_revision").asLong();
+                item.path("mod_revision").asLong(0)
+                        == comparison.path("mod_revision").asLong(0);
         };
     }
 
@@ -108,7 +108,7 @@ final class MemoryKeys {
             keys.put(operation.path("put"));
         } else if (operation.has("get")) {
             result.putObject("get")
-                    .set("item", keys.get(operation.at("/get/key").asText()));
+                    .set("item", keys.get(operation.at("/get/key").asString("")));
         } else if (operation.has("delete")) {
             result.putObject("delete").put("deleted", keys.delete(operation.path("delete")));
         } else {

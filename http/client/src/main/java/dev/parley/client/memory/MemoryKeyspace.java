@@ -1,8 +1,5 @@
 package dev.parley.client.memory;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +8,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Named items with revisions and a recent history, in the JSON of the API. */
 final class MemoryKeyspace {
@@ -43,23 +43,23 @@ final class MemoryKeyspace {
     }
 
     private boolean contains(JsonNode range, JsonNode item) {
-        String name = item.path(nameField).asText();
+        String name = item.path(nameField).asString("");
         if (range.has("start")) {
-            return name.compareTo(range.path("start").asText()) >= 0
-                    && name.compareTo(range.path("end").asText()) < 0;
+            return name.compareTo(range.path("start").asString("")) >= 0
+                    && name.compareTo(range.path("end").asString("")) < 0;
         }
         return range.has(nameField)
-                ? name.equals(range.path(nameField).asText())
-                : name.startsWith(range.path("prefix").asText());
+                ? name.equals(range.path(nameField).asString(""))
+                : name.startsWith(range.path("prefix").asString(""));
     }
 
     void put(JsonNode fields) {
-        String name = fields.path(nameField).asText();
-        ObjectNode item = fields.<ObjectNode>deepCopy()
+        String name = fields.path(nameField).asString("");
+        ObjectNode item = ((ObjectNode) fields.deepCopy())
                 .put("type", "put")
                 .put("mod_revision", revision.get())
                 .put("create_revision", get(name).path("create_revision").asLong(revision.get()))
-                .put("version", get(name).path("version").asLong() + 1);
+                .put("version", get(name).path("version").asLong(0) + 1);
         items.put(name, item);
         remember(item);
     }
@@ -67,7 +67,7 @@ final class MemoryKeyspace {
     int delete(JsonNode range) {
         List<ObjectNode> deleted = select(range);
         for (ObjectNode item : deleted) {
-            items.remove(item.path(nameField).asText());
+            items.remove(item.path(nameField).asString(""));
             remember(item.deepCopy().retain(nameField).put("type", "delete"));
         }
         return deleted.size();

@@ -1,7 +1,5 @@
 package dev.parley.client.memory;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.bind.VerbatimJson;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -10,6 +8,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves leases, and the locks and elections that are held under them. A lease's id doubles as the fencing token of its claim. */
 final class MemoryLeases {
@@ -41,12 +41,12 @@ final class MemoryLeases {
                         MemoryRules.checkTtl(MemoryRequest.duration(fields.path("ttl"))),
                         System.nanoTime(),
                         lock,
-                        fields.path("value").asText()));
+                        fields.path("value").asString("")));
         return id;
     }
 
     void requireIfNamed(JsonNode fields) {
-        if (fields.has("lease") && !leases.containsKey(fields.path("lease").asText())) {
+        if (fields.has("lease") && !leases.containsKey(fields.path("lease").asString(""))) {
             throw new MemoryRefusal(409, "lease-not-found");
         }
     }
@@ -96,8 +96,8 @@ final class MemoryLeases {
     private MemoryResponse acquire(MemoryRequest request, String lock, MemoryCluster cluster)
             throws InterruptedException {
         JsonNode claim = request.json();
-        MemoryRules.checkCandidate(claim.path("value").asText());
-        String id = claim.has("lease") ? claim.path("lease").asText() : grant(claim, lock);
+        MemoryRules.checkCandidate(claim.path("value").asString(""));
+        String id = claim.has("lease") ? claim.path("lease").asString("") : grant(claim, lock);
         Duration wait = MemoryRequest.duration(claim.path("wait"));
         boolean isLastRound = wait.compareTo(request.hold()) <= 0;
         cluster.await(() -> holder(lock).equals(id) || !leases.containsKey(id), isLastRound ? wait : request.hold());
@@ -153,7 +153,7 @@ final class MemoryLeases {
         leases.remove(id);
         revision.incrementAndGet();
         keys.select(MemoryResponse.object()).stream()
-                .filter(key -> key.path("lease").asText().equals(id))
+                .filter(key -> key.path("lease").asString("").equals(id))
                 .forEach(keys::delete);
     }
 }

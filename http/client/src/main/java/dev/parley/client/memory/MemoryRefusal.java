@@ -1,7 +1,7 @@
 package dev.parley.client.memory;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.bind.VerbatimJson;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Ends a request with an error response. */
 final class MemoryRefusal extends RuntimeException {
@@ -17,7 +17,7 @@ final class MemoryRefusal extends RuntimeException {
         super(type);
         problem.put("type", type)
                 .put("title", type)
-                .put("detail", problem.path("detail").asText("The in-memory cluster refused the request."));
+                .put("detail", problem.path("detail").asString("The in-memory cluster refused the request."));
         response = MemoryResponse.of(status, VerbatimJson.write(problem));
     }
 }

@@ -1,13 +1,13 @@
 package dev.parley.client.memory;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Serves the members of groups, and supervised singletons, which stay pending because there is no node to run them. */
 final class MemoryRegistry {
@@ -48,11 +48,11 @@ final class MemoryRegistry {
 
     MemoryResponse serveSingleton(MemoryRequest request) {
         JsonNode specification = request.json();
-        String name = specification.path("name").asText(request.rest());
+        String name = specification.path("name").asString(request.rest());
         if (request.is("POST")) {
             MemoryRules.checkName(name, 422, "specification-faulty");
             MemoryRules.require(
-                    !knowsAllKinds || kinds.contains(specification.path("kind").asText()),
+                    !knowsAllKinds || kinds.contains(specification.path("kind").asString("")),
                     422,
                     "specification-faulty",
                     "The kind must be one of " + String.join(", ", kinds) + ".");

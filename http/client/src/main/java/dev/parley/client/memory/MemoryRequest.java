@@ -2,8 +2,6 @@ package dev.parley.client.memory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.NodeResponse;
@@ -11,6 +9,8 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.time.Duration;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A request, split as {@code /v1/<resource>/<rest>?<parameters>} and decoded. */
 record MemoryRequest(ClientRequest raw, String resource, String rest, ObjectNode parameters) {
@@ -35,7 +35,7 @@ record MemoryRequest(ClientRequest raw, String resource, String rest, ObjectNode
     }
 
     String parameter(String name) {
-        return parameters.path(name).asText();
+        return parameters.path(name).asString("");
     }
 
     JsonNode json() {
@@ -48,7 +48,7 @@ record MemoryRequest(ClientRequest raw, String resource, String rest, ObjectNode
     }
 
     static Duration duration(JsonNode millis) {
-        return Duration.ofMillis(Long.parseLong(millis.asText().replace("ms", "")));
+        return Duration.ofMillis(Long.parseLong(millis.asString("").replace("ms", "")));
     }
 
     /** @param revision that changed the item last, or 0 if it is missing */

@@ -1,8 +1,5 @@
 package dev.parley.client.memory;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.bind.VerbatimJson;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -10,6 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** @param body opens the content, which a replay does a second time */
 record MemoryResponse(int status, Map<String, List<String>> headers, Supplier<InputStream> body) {

@@ -2,12 +2,12 @@ package dev.parley.client.memory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Refuses the requests that every node refuses, whatever it stores. The client's contract tests compare these rules with a node's. */
 final class MemoryRules {
@@ -23,9 +23,9 @@ final class MemoryRules {
         static Span of(JsonNode fields) {
             if (fields.has("start")) {
                 return new Span(
-                        fields.path("start").asText(), fields.path("end").asText());
+                        fields.path("start").asString(""), fields.path("end").asString(""));
             }
-            String start = fields.path(fields.has("key") ? "key" : "prefix").asText();
+            String start = fields.path(fields.has("key") ? "key" : "prefix").asString("");
             return new Span(start, start + (fields.has("key") ? Character.MIN_VALUE : Character.MAX_VALUE));
         }
 
@@ -76,13 +76,13 @@ final class MemoryRules {
                     list.size() <= OPERATIONS_MAX,
                     "A transaction may have " + OPERATIONS_MAX + " checks, and as many operations in each branch.");
         }
-        transaction.findValuesAsText("key").forEach(MemoryRules::checkKey);
+        transaction.findValuesAsString("key").forEach(MemoryRules::checkKey);
         transaction
-                .findValuesAsText("value_base64")
+                .findValuesAsString("value_base64")
                 .forEach(value -> checkValue(Base64.getDecoder().decode(value)));
         for (JsonNode limit : transaction.findValues("limit")) {
             requireField(
-                    limit.asInt() >= 1 && limit.asInt() <= RANGE_ITEMS_MAX,
+                    limit.asInt(0) >= 1 && limit.asInt(0) <= RANGE_ITEMS_MAX,
                     "A limit must be 1 to " + RANGE_ITEMS_MAX + ".");
         }
         checkWrites(transaction.path("success"));

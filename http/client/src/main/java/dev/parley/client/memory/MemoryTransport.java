@@ -1,6 +1,5 @@
 package dev.parley.client.memory;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.NodeTransport;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** Hands one client's requests to the in-memory cluster. */
 public final class MemoryTransport implements NodeTransport {

@@ -10,23 +10,27 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.Month;
 import java.time.Period;
 import java.time.ZoneId;
+import java.util.Date;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ValueBinderTest {
     enum Mode {
@@ -64,6 +68,31 @@ class ValueBinderTest {
                 refusal("{'max-size':20,'maxSize':10}", Pool.class));
         record Both(String userName, String username) {}
         assertEquals(new Both("a", "b"), bind("{'userName':'a','username':'b'}", Both.class));
+    }
+
+    @Test
+    void aStoredValueDoesNotDependOnJacksonsDefaults() {
+        enum Level {
+            LOW;
+
+            @Override
+            public String toString() {
+                return "a label";
+            }
+        }
+        class Bean {
+            public final Level level = Level.LOW;
+            public final Date changed = new Date(5);
+        }
+        assertEquals(
+                "{\"level\":\"LOW\",\"changed\":5}",
+                ValueEncoder.toJson(new Bean()).toString());
+        assertEquals("\"de_DE\"", ValueEncoder.toJson(Locale.GERMANY).toString());
+        assertEquals(Level.LOW, bind("'low'", Level.class));
+        assertEquals(Month.MARCH, bind("'march'", Month.class));
+        assertThrows(UnbindableValue.class, () -> bind("3", Month.class));
+        assertEquals(Path.of(""), bind("''", Path.class));
+        assertEquals(1, bind("[".repeat(600) + "]".repeat(600), List.class).size());
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.instance.ConfigVersion.Origin;
@@ -19,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** The requests of a session whose nodes are of different versions. Each poll that does not wait gets the node's current reply. */
 @Timeout(60)
@@ -65,8 +65,8 @@ class InstanceSessionTest {
         @Override
         public JsonNode report(ClientRequest request) {
             JsonNode body = VerbatimJson.parse(request.body());
-            String status = body.path("status").asText();
-            String subject = body.has("rollout") ? "#" + body.path("rollout").asText() : "ack";
+            String status = body.path("status").asString();
+            String subject = body.has("rollout") ? "#" + body.path("rollout").asString() : "ack";
             if (!status.equals("trying")) {
                 requests.add(status + " " + subject);
             }

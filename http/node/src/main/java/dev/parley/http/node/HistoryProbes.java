@@ -125,7 +125,7 @@ final class HistoryProbes implements AutoCloseable {
         }
         if (reply instanceof PeerClient.Reply.Answer(var answer)) {
             Optional<HistoryReport> found =
-                    HistoryReport.decode(answer.path("history").asText());
+                    HistoryReport.decode(answer.path("history").asString(""));
             found.ifPresent(report -> {
                 remember(report);
                 Estrangement.between(own, report)

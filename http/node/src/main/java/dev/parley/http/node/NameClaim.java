@@ -93,7 +93,9 @@ final class NameClaim {
     static boolean isAlive(PeerClient client, AnnouncedMember member) {
         return switch (client.get(member.url(), PeerClient.Question.JOIN)) {
             case PeerClient.Reply.Answer(var content) ->
-                content.path("incarnation").asText().equals(member.incarnation().toString());
+                content.path("incarnation")
+                        .asString("")
+                        .equals(member.incarnation().toString());
             case PeerClient.Reply.Forbidden() -> false;
             case PeerClient.Reply.Nothing nothing -> false;
         };

@@ -1,6 +1,5 @@
 package dev.parley.http.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.peer.PeerClient;
 import dev.parley.http.node.runtime.StartFailure;
@@ -17,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Refuses a start beside a running node that is older than version 1.5, or that holds an older format level. The node could not serve
@@ -59,9 +59,9 @@ final class OlderPeers {
     private Optional<String> probe(String url) {
         var client = new PeerClient(setup.cluster().secret(), setup.cluster().peers(), TIMEOUT);
         return client.get(url, PeerClient.Question.STATUS) instanceof PeerClient.Reply.Answer(var status)
-                        && isOwnCluster(status.path("cluster").asText())
+                        && isOwnCluster(status.path("cluster").asString(""))
                 ? objection(status)
-                        .map(what -> "the node " + status.path("node").asText() + " at "
+                        .map(what -> "the node " + status.path("node").asString("") + " at "
                                 + setup.cluster().peers().url(url) + " " + what)
                 : Optional.empty();
     }
@@ -72,7 +72,7 @@ final class OlderPeers {
     }
 
     private static Optional<String> objection(JsonNode status) {
-        String version = status.path("version").asText();
+        String version = status.path("version").asString("");
         if (OLDER_VERSION.matcher(version).matches()) {
             return Optional.of(
                     "runs version " + version + ", but this version runs only beside 1.5 or newer, so nothing"

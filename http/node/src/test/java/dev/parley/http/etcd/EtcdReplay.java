@@ -1,11 +1,5 @@
 package dev.parley.http.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -26,13 +20,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Asks a server what a recorded case asked of etcd, and compares the answers. Deletes all keys and leases before. */
 final class EtcdReplay implements AutoCloseable {
     private static final Set<String> OWN_OF_HEADER = Set.of("cluster_id", "member_id", "raft_term");
     private static final Set<String> SIGNS = Set.of("<end>", "<nothing>", "<waits>");
-    private static final JsonNode END = TextNode.valueOf("<end>");
-    private static final JsonNode NOTHING = TextNode.valueOf("<nothing>");
+    private static final JsonNode END = StringNode.valueOf("<end>");
+    private static final JsonNode NOTHING = StringNode.valueOf("<nothing>");
     private static final String EVERYTHING = "{\"key\":\"AA==\",\"range_end\":\"AA==\"}";
 
     private final HttpClient client =
@@ -69,7 +70,7 @@ final class EtcdReplay implements AutoCloseable {
                 while (objects.hasNextValue()) {
                     messages.add(objects.nextValue());
                 }
-            } catch (IOException cut) {
+            } catch (JacksonException cut) {
                 // ends as well
             }
             messages.add(END);
@@ -140,13 +141,15 @@ final class EtcdReplay implements AutoCloseable {
                     step.method(),
                     step.path(),
                     body(step.line().get("request")),
-                    tokenOf(step.line().path("token").asText()));
+                    tokenOf(step.line().path("token").asString()));
             if (!step.background().isEmpty()) {
                 pending.put(step.background(), sent);
                 return new Reply(
                         0,
-                        TextNode.valueOf(
-                                waits(sent, step.response().asText().equals("<waits>")) ? "<waits>" : "<answered>"));
+                        StringNode.valueOf(
+                                waits(sent, step.response().asString("").equals("<waits>"))
+                                        ? "<waits>"
+                                        : "<answered>"));
             }
             if (step.stream().isEmpty()) {
                 Reply reply = reply(sent.join());
@@ -156,8 +159,8 @@ final class EtcdReplay implements AutoCloseable {
                         .forEach(capture -> captured.put(
                                 capture.getKey(),
                                 reply.content()
-                                        .path(capture.getValue().asText())
-                                        .asText()));
+                                        .path(capture.getValue().asString(""))
+                                        .asString("")));
                 return reply;
             }
             streams.put(step.stream(), Stream.of(sent.join()));
@@ -188,8 +191,8 @@ final class EtcdReplay implements AutoCloseable {
     /** A text is sent as it is, a list as several objects in one body. */
     private String body(JsonNode request) {
         JsonNode filled = RecordedStep.eachText(request, this::filled);
-        if (filled.isTextual()) {
-            return filled.textValue();
+        if (filled.isString()) {
+            return filled.stringValue(null);
         }
         if (filled.isArray()) {
             StringBuilder all = new StringBuilder();
@@ -214,8 +217,8 @@ final class EtcdReplay implements AutoCloseable {
                 differences.add(place + " has no cluster_id");
             }
             Set<String> names = new TreeSet<>();
-            wanted.fieldNames().forEachRemaining(names::add);
-            found.fieldNames().forEachRemaining(names::add);
+            wanted.propertyNames().forEach(names::add);
+            found.propertyNames().forEach(names::add);
             names.removeAll(OWN_OF_HEADER);
             names.forEach(name -> compare(place + "." + name, wanted.path(name), found.path(name), differences));
         } else if (place.endsWith(".keys") && wanted.isArray() && found.isArray()) {
@@ -232,16 +235,16 @@ final class EtcdReplay implements AutoCloseable {
     }
 
     private boolean equal(String place, JsonNode wanted, JsonNode found) {
-        String text = wanted.asText();
-        if (wanted.isTextual() && text.matches("R[+-]\\d+")) {
+        String text = wanted.asString("");
+        if (wanted.isString() && text.matches("R[+-]\\d+")) {
             boolean newest = place.endsWith("header.revision");
-            return found.asText().matches("\\d+")
+            return found.asString("").matches("\\d+")
                     && revisions.matches(Long.parseLong(text.substring(1)), found.asLong(), newest);
         }
-        if (wanted.isTextual() && text.startsWith("$")) {
-            return found.asText().equals(captured.get(text.substring(1)));
+        if (wanted.isString() && text.startsWith("$")) {
+            return found.asString("").equals(captured.get(text.substring(1)));
         }
-        if (wanted.isTextual() && text.matches("<\\w+>") && !SIGNS.contains(text)) {
+        if (wanted.isString() && text.matches("<\\w+>") && !SIGNS.contains(text)) {
             return !found.isMissingNode();
         }
         return wanted.equals(found) || wanted.isMissingNode() && found.isMissingNode();
@@ -267,11 +270,11 @@ final class EtcdReplay implements AutoCloseable {
             JsonNode watch = message.at("/result/watch_id");
             if (events.isMissingNode()) {
                 said.add(message);
-            } else if (last.has("events") && last.path("of").asText().equals(watch.asText())) {
+            } else if (last.has("events") && last.path("of").asString().equals(watch.asString(""))) {
                 ((ArrayNode) last.get("events")).addAll((ArrayNode) events);
             } else {
                 ObjectNode same = said.addObject();
-                same.put("of", watch.asText());
+                same.put("of", watch.asString(""));
                 same.set("events", events.deepCopy());
             }
         }

@@ -1,10 +1,5 @@
 package dev.parley.http.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +10,11 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** One request to etcd and what it answered, as src/test/resources/etcd/README.md explains. */
 record RecordedStep(JsonNode line) {
@@ -30,7 +30,7 @@ record RecordedStep(JsonNode line) {
                     .lines()
                     .toList()) {
                 JsonNode step = eachText(JSON.readTree(line), RecordedStep::lengthened);
-                cases.computeIfAbsent(step.get("case").asText(), name -> new ArrayList<>())
+                cases.computeIfAbsent(step.get("case").asString(), name -> new ArrayList<>())
                         .add(new RecordedStep(step));
             }
         }
@@ -43,8 +43,8 @@ record RecordedStep(JsonNode line) {
     }
 
     static JsonNode eachText(JsonNode value, UnaryOperator<String> change) {
-        if (value.isTextual()) {
-            return TextNode.valueOf(change.apply(value.textValue()));
+        if (value.isString()) {
+            return StringNode.valueOf(change.apply(value.stringValue(null)));
         }
         if (value.isArray()) {
             ArrayNode changed = JSON.createArrayNode();
@@ -64,21 +64,21 @@ record RecordedStep(JsonNode line) {
     }
 
     String path() {
-        return line.get("path").asText();
+        return line.get("path").asString();
     }
 
     String method() {
-        return line.path("method").asText("POST");
+        return line.path("method").asString("POST");
     }
 
     /** The name of the answer that stays open; empty when it does not. */
     String stream() {
-        return line.path("stream").asText();
+        return line.path("stream").asString();
     }
 
     /** The name of a request whose answer takes its time; empty for others. */
     String background() {
-        return line.path("background").asText();
+        return line.path("background").asString();
     }
 
     JsonNode response() {

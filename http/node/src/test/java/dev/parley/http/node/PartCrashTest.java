@@ -4,8 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.http.TestPorts;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
@@ -25,6 +23,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A whole node, whose clock fails the part that is to crash. */
 @Tag("slow")
@@ -62,7 +63,7 @@ final class PartCrashTest {
     private JsonNode json(String path) {
         try {
             return JSON.readTree(send("GET", path).body());
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw new AssertionError(malformed);
         }
     }
@@ -71,9 +72,9 @@ final class PartCrashTest {
     private List<String> told(String part) {
         List<String> told = new ArrayList<>();
         for (JsonNode event : json("/v1/events?category=system&limit=1000").get("events")) {
-            if (event.at("/data/subsystem").asText().equals(part)) {
-                told.add((event.get("name").asText() + " "
-                                + event.at("/data/reason").asText())
+            if (event.at("/data/subsystem").asString().equals(part)) {
+                told.add((event.get("name").asString() + " "
+                                + event.at("/data/reason").asString())
                         .strip());
             }
         }
@@ -91,7 +92,7 @@ final class PartCrashTest {
                 config, "test", new NodeEnvironment(this::nanos, real.epochMillis(), real.ids(), real.secrets()))) {
             assertTrue(node.awaitReady(PATIENCE));
             await().atMost(PATIENCE)
-                    .until(() -> json("/v1/system").get("status").asText().equals("ready"));
+                    .until(() -> json("/v1/system").get("status").asString().equals("ready"));
             for (String part : List.of("groups", "links", "hooks")) {
                 assertEquals(List.of("subsystem_starting", "subsystem_ready"), told(part), part);
                 victim.set(part);
@@ -106,7 +107,7 @@ final class PartCrashTest {
                 assertEquals(2, send("PUT", "/v1/kv/" + part).statusCode() / 100);
                 assertEquals(200, send("GET", "/readyz").statusCode());
             }
-            assertEquals("ready", json("/v1/system").get("status").asText());
+            assertEquals("ready", json("/v1/system").get("status").asString());
         }
     }
 }

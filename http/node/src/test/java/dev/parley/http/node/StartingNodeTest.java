@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.failure.ConnectionFailures;
 import dev.parley.coordination.gossip.LinkType;
 import dev.parley.coordination.gossip.PeerAddress;
@@ -40,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** A node that has not followed the cluster since its start gives nobody what rights protect. */
 @Tag("slow")
@@ -115,7 +115,7 @@ final class StartingNodeTest {
             String made = send("POST /v1/access/tokens {\"user\":\"ann\"}").body();
             ann = new String[] {
                 "Authorization",
-                "Bearer " + new ObjectMapper().readTree(made).path("token").asText()
+                "Bearer " + new ObjectMapper().readTree(made).path("token").asString()
             };
             assertEquals(204, send("PUT /v1/access {\"mode\":\"enforce\"}").statusCode());
             assertEquals(200, send("GET /v1/backup?timeout=60s", ann).statusCode()); // flushes the tables

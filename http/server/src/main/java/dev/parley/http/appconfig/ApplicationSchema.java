@@ -1,6 +1,5 @@
 package dev.parley.http.appconfig;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.config.ConfigChecker;
 import dev.parley.coordination.config.DocumentSchema;
 import dev.parley.coordination.config.SchemaOutline;
@@ -9,6 +8,7 @@ import dev.parley.http.message.JsonReader;
 import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The JSON Schema of a whole application, which applies to the merged layers of each profile. Not thread-safe. */
 public final class ApplicationSchema {
@@ -73,7 +73,7 @@ public final class ApplicationSchema {
     }
 
     private static List<String> names(JsonNode profiles) {
-        return List.of(profiles.asText().split(",", -1));
+        return List.of(profiles.asString("").split(",", -1));
     }
 
     /** The combinations of profiles that {@link #PROFILES} lists; empty without that keyword. */

@@ -1,6 +1,5 @@
 package dev.parley.http.appconfig;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
 
 /** One line of a form that has neither lists nor objects, before its spelling is compared with those of the other lines. */
 record ConfigLine(String name, JsonNode value, Property.Source source) {

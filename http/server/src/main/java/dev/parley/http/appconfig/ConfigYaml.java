@@ -1,7 +1,7 @@
 package dev.parley.http.appconfig;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Writes JSON values as YAML that readers of version 1.1, such as PyYAML and SnakeYAML, and of version 1.2 understand alike. JSON itself is
@@ -34,8 +34,8 @@ final class ConfigYaml {
 
     /** Writes a value on one line. */
     ConfigYaml value(JsonNode value) {
-        if (value.isTextual()) {
-            text.append(quoted(value.textValue()));
+        if (value.isString()) {
+            text.append(quoted(value.stringValue(null)));
         } else if (value.isArray()) {
             array(value);
         } else if (value.isObject()) {

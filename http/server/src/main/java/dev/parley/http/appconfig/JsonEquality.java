@@ -1,8 +1,9 @@
 package dev.parley.http.appconfig;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.data.Bytes;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.DecimalNode;
 
 /** Decides whether two JSON values mean the same to a program. */
 public final class JsonEquality {
@@ -23,11 +24,21 @@ public final class JsonEquality {
         }
         return hasExponent(left) || hasExponent(right)
                 ? left.decimalValue().compareTo(right.decimalValue()) == 0
-                : left.asText().equals(right.asText());
+                : left.asString("").equals(right.asString(""));
     }
 
     private static boolean hasExponent(JsonNode number) {
-        return number.asText().contains("e") || number.asText().contains("E");
+        return number.asString("").contains("e") || number.asString("").contains("E");
+    }
+
+    /** Ignores trailing zeroes too, which many programs drop when they pass JSON on. {@link JsonNode#equals} does not. */
+    public static boolean sameIgnoringScale(JsonNode left, JsonNode right) {
+        return left.equals((one, other) -> withoutScale(one).equals(withoutScale(other)) ? 0 : 1, right);
+    }
+
+    /** Returns a node that is equal for {@code 1.1} and {@code 1.10}. */
+    public static JsonNode withoutScale(JsonNode scalar) {
+        return scalar.isBigDecimal() ? DecimalNode.valueOf(scalar.decimalValue().stripTrailingZeros()) : scalar;
     }
 
     /** @param left well-formed, as is {@code right} */

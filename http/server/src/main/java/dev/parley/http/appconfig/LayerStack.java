@@ -1,9 +1,7 @@
 package dev.parley.http.appconfig;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
 import dev.parley.coordination.json.ExactNumbers;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Bytes;
 import java.io.IOException;
@@ -11,6 +9,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * The layers of an application as they were at one revision. Its JSON is the form {@code as=layers}.
@@ -20,7 +21,7 @@ import java.util.Map;
 public record LayerStack(long revision, List<ConfigLayer> layers) {
     /** The reader of request bodies does not fit here, because a stack nests values that may already have the greatest allowed depth. */
     private static final ObjectReader READER =
-            ExactNumbers.mapper(new JsonFactory()).build().reader();
+            ExactNumbers.mapper(JsonLimits.factory().build()).build().reader();
 
     public LayerStack {
         layers = List.copyOf(layers);
@@ -28,13 +29,18 @@ public record LayerStack(long revision, List<ConfigLayer> layers) {
 
     /** @throws IOException when the bytes are not what {@link #toJson} writes */
     public static LayerStack parse(byte[] json) throws IOException {
-        JsonNode root = READER.readTree(json);
+        JsonNode root;
+        try {
+            root = READER.readTree(json);
+        } catch (JacksonException malformed) {
+            throw new IOException("the text is not JSON", malformed);
+        }
         if (!root.path("revision").isIntegralNumber() || !root.path("layers").isArray()) {
             throw new IOException("the text has no revision or no layers");
         }
         List<ConfigLayer> layers = new ArrayList<>();
         for (JsonNode layer : root.path("layers")) {
-            if (!layer.path("prefix").isTextual() || !layer.path("entries").isObject()) {
+            if (!layer.path("prefix").isString() || !layer.path("entries").isObject()) {
                 throw new IOException("a layer has no prefix or no entries");
             }
             Map<String, Bytes> entries = new LinkedHashMap<>();
@@ -42,9 +48,9 @@ public record LayerStack(long revision, List<ConfigLayer> layers) {
                     .properties()
                     .forEach(entry -> entries.put(
                             entry.getKey(), Bytes.utf8(entry.getValue().toString())));
-            layers.add(new ConfigLayer(layer.path("prefix").textValue(), entries));
+            layers.add(new ConfigLayer(layer.path("prefix").stringValue(null), entries));
         }
-        return new LayerStack(root.path("revision").longValue(), layers);
+        return new LayerStack(root.path("revision").longValue(0), layers);
     }
 
     public byte[] toJson() {

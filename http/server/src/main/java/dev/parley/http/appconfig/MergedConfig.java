@@ -1,7 +1,5 @@
 package dev.parley.http.appconfig;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.Property.Source;
 import dev.parley.http.message.JsonReader;
@@ -19,6 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The result of merging layers, in which each name has the value of the strongest layer that defines it.
@@ -295,8 +295,8 @@ public final class MergedConfig {
         if (naming.omits(value)) {
             return;
         }
-        if (value.isNull() || value.isContainerNode() && value.isEmpty()) {
-            into.add(new ConfigLine(name, TextNode.valueOf(""), source));
+        if (value.isNull() || value.isContainer() && value.isEmpty()) {
+            into.add(new ConfigLine(name, StringNode.valueOf(""), source));
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
                 int before = into.size();

@@ -1,6 +1,5 @@
 package dev.parley.http.appconfig;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.message.JsonReader;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Writes values as directives for an {@code include} of nginx. Only names below {@code nginx} are written, because nginx refuses a directive
@@ -119,10 +119,10 @@ public final class NginxDirectives {
         if (value.isBoolean()) {
             return value.booleanValue() ? "on" : "off";
         }
-        if (value.isContainerNode() || value.isNull() || value.asText().indexOf('\0') >= 0) {
+        if (value.isContainer() || value.isNull() || value.asString("").indexOf('\0') >= 0) {
             throw new UnrepresentableConfig(name + " has an argument that nginx cannot read.", false);
         }
-        String text = value.asText();
+        String text = value.asString("");
         return PLAIN_ARGUMENT.matcher(text).matches()
                 ? text
                 : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';

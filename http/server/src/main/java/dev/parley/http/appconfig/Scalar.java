@@ -1,9 +1,9 @@
 package dev.parley.http.appconfig;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A value for a form that has neither lists nor objects.
@@ -23,6 +23,8 @@ public record Scalar(String name, JsonNode value, String path) {
 
     /** A string without its quotes, and any other value as JSON. */
     public String text() {
-        return value.isTextual() || value.isIntegralNumber() || value.isBoolean() ? value.asText() : value.toString();
+        return value.isString() || value.isIntegralNumber() || value.isBoolean()
+                ? value.asString("")
+                : value.toString();
     }
 }

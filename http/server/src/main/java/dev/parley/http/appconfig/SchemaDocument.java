@@ -1,9 +1,5 @@
 package dev.parley.http.appconfig;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.config.DocumentSchema;
 import dev.parley.coordination.config.SchemaOutline;
 import dev.parley.http.message.JsonReader;
@@ -17,6 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A merged configuration as a tree with the {@linkplain SchemaKeys keys of its schema}. If a key has several spellings, some reader gets each

@@ -57,7 +57,7 @@ final class VariableRivals {
         Set<String> names = new HashSet<>(Set.of(variable));
         rivals.forEach(line -> names.add(line.name()));
         List<ConfigLine> independent = rivals.stream()
-                .filter(line -> SettingNames.referencesIn(line.value().asText())
+                .filter(line -> SettingNames.referencesIn(line.value().asString(""))
                         .noneMatch(name -> !name.equals(line.name()) && names.contains(name)))
                 .toList();
         List<ConfigLine> candidates = independent.isEmpty() ? rivals : independent;

@@ -2,13 +2,13 @@ package dev.parley.http.audit;
 
 import static java.lang.Character.isDigit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Selects entries of a node's audit log.
@@ -46,7 +46,7 @@ public record AuditQuery(
     }
 
     Match match(JsonNode line) {
-        if (until.isPresent() && Instant.parse(line.path("time").asText()).isAfter(until.get())) {
+        if (until.isPresent() && Instant.parse(line.path("time").asString("")).isAfter(until.get())) {
             return Match.NONE;
         }
         if (line.has("dropped")) {
@@ -64,17 +64,17 @@ public record AuditQuery(
     }
 
     private boolean passesFilters(JsonNode line) {
-        int status = line.path("status").asInt();
+        int status = line.path("status").asInt(0);
         return (line.has("status") || line.has("event"))
                 && (!onlyRefused
                         || status == 401
                         || status == 403
-                        || line.path("outcome").asText().equals(AuditOutcome.REFUSED.text()))
-                && user.map(line.path("user").asText()::equals).orElse(true);
+                        || line.path("outcome").asString("").equals(AuditOutcome.REFUSED.text()))
+                && user.map(line.path("user").asString("")::equals).orElse(true);
     }
 
     private boolean omitsNames(JsonNode line) {
-        String sentence = line.path("sentence").asText();
+        String sentence = line.path("sentence").asString("");
         if (line.has("event")) {
             // The roll-out's start has all of its paths, so its end need not appear in searches for other services.
             return SHORTENED_EVENT.matcher(sentence).find()
@@ -85,7 +85,7 @@ public record AuditQuery(
             return line.has("more") || hasShortenedList; // versions up to 1.1 kept only ten objects
         }
         return line.has(AuditObjects.OMITTED_WITHIN)
-                || (hasShortenedList && line.path("status").asInt() >= 400);
+                || (hasShortenedList && line.path("status").asInt(0) >= 400);
     }
 
     /**
@@ -105,7 +105,7 @@ public record AuditQuery(
     private boolean hasPrefixOfText(JsonNode line) {
         return text.contains(" ")
                 && objectsOf(line)
-                        .map(object -> PERMISSION_FOR_PREFIX.matcher(object.asText()))
+                        .map(object -> PERMISSION_FOR_PREFIX.matcher(object.asString("")))
                         .anyMatch(prefix -> prefix.matches() && normalized(text).contains(normalized(prefix.group(1))));
     }
 
@@ -121,10 +121,10 @@ public record AuditQuery(
                 .map(line::path)
                 .forEach(fields);
         objectsOf(line).forEach(fields);
-        return fields.build().anyMatch(field -> normalized(field.asText()).contains(wanted))
-                || pathsIn(line.path("sentence").asText())
+        return fields.build().anyMatch(field -> normalized(field.asString("")).contains(wanted))
+                || pathsIn(line.path("sentence").asString(""))
                         .anyMatch(path -> normalized(path).contains(wanted))
-                || mentions(normalized(line.path("sentence").asText()), wanted);
+                || mentions(normalized(line.path("sentence").asString("")), wanted);
     }
 
     private static String normalized(String text) {

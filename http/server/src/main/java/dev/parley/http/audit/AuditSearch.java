@@ -2,11 +2,7 @@ package dev.parley.http.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.http.audit.AuditPage.Cursor;
 import dev.parley.store.turns.Turns;
 import java.io.IOException;
@@ -19,6 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads one page of the audit log, from the newest line backwards. A page examines a bounded part of the log, so a selective query can
@@ -31,7 +32,11 @@ final class AuditSearch {
     private static final int BLOCKS_MAX = 8;
     private static final int PAGE_BYTES_MAX = 1 << 20;
     private static final Duration FOLDED_WITHIN = Duration.ofMinutes(1);
-    private static final ObjectReader JSON = new JsonMapper().reader();
+    private static final ObjectReader JSON = JsonMapper.builder(
+                    JsonLimits.factory().build())
+            .configureForJackson2()
+            .build()
+            .reader();
 
     private final AuditQuery query;
     private final List<JsonNode> found = new ArrayList<>();
@@ -119,11 +124,11 @@ final class AuditSearch {
      */
     private boolean fold(JsonNode entry, AuditQuery.Match match) {
         if (!(entry instanceof ObjectNode read)
-                || !entry.path("method").asText().equals("GET")) {
+                || !entry.path("method").asString("").equals("GET")) {
             return false;
         }
         List<String> key =
-                List.of(read.path("user").asText(), read.path("sentence").asText(), match.name());
+                List.of(read.path("user").asString(""), read.path("sentence").asString(""), match.name());
         ObjectNode newer = folding.get(key);
         if (newer == null || timeOf(read).plus(FOLDED_WITHIN).isBefore(timeOf(newer))) {
             folding.put(key, read);
@@ -134,6 +139,6 @@ final class AuditSearch {
     }
 
     private static Instant timeOf(JsonNode entry) {
-        return Instant.parse(entry.path("time").asText());
+        return Instant.parse(entry.path("time").asString(""));
     }
 }

@@ -2,10 +2,10 @@ package dev.parley.http.audit;
 
 import static java.util.stream.Collectors.toUnmodifiableMap;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Gives a sentence to the lines that Parley 1.0 wrote. The routes' own phrases do not fit them, because they need path parameters,
@@ -63,14 +63,16 @@ public final class LegacySentences {
     /** Adds {@code outcome} and {@code sentence} to the line of a request that lacks them. Returns its argument. */
     public static JsonNode complete(JsonNode line) {
         if (line instanceof ObjectNode fields && line.has("status") && !line.has("sentence")) {
-            int status = line.path("status").asInt();
-            String route = line.path("route").asText();
+            int status = line.path("status").asInt(0);
+            String route = line.path("route").asString("");
             // The etcd API responds with 503 both to a write that timed out and to one that was not applied.
             boolean isEtcd = route.startsWith("/etcdserverpb.") || route.startsWith("/v3");
             AuditOutcome outcome = isEtcd && status == 503 ? AuditOutcome.UNKNOWN : AuditOutcome.of(status);
-            List<String> objects =
-                    line.path("objects").valueStream().map(JsonNode::asText).toList();
-            String phrase = phrase(line.path("method").asText(), route, objects);
+            List<String> objects = line.path("objects")
+                    .valueStream()
+                    .map(object -> object.asString(""))
+                    .toList();
+            String phrase = phrase(line.path("method").asString(""), route, objects);
             fields.put("outcome", outcome.text()).put("sentence", outcome.sentence(phrase, status));
         }
         return line;

@@ -1,6 +1,5 @@
 package dev.parley.http.etcd;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.google.protobuf.Message;
 import dev.parley.http.api.watch.WatcherRegistry;
 import dev.parley.http.message.Answer;
@@ -17,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import tools.jackson.core.JsonParser;
 
 /**
  * A call with several messages as JSON. The client's are the objects of its body. Each answer is an object with {@code result} and a

@@ -1,6 +1,5 @@
 package dev.parley.http.etcd;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.google.protobuf.Message;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Protocol;
@@ -20,6 +19,7 @@ import dev.parley.store.turns.Turns;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonParser;
 
 /** The JSON form of the etcd API, and the two paths by which its clients find out whom they talk to. */
 public final class GatewayResource implements Protocol {

@@ -1,7 +1,5 @@
 package dev.parley.http.etcd;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -11,13 +9,17 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
-import java.io.IOException;
+import dev.parley.http.message.ParserMessage;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 
 /**
  * Messages as etcd's gateway writes and reads them: names in snake case, 64-bit numbers as text, bytes in base64, and nothing that has its
@@ -69,8 +71,8 @@ final class JsonMessages {
     /** @throws EtcdFailure when it cannot be read */
     static JsonParser parser(byte[] body) {
         try {
-            return JsonReader.FACTORY.createParser(body);
-        } catch (IOException malformed) {
+            return JsonReader.FACTORY.createParser(ObjectReadContext.empty(), body);
+        } catch (JacksonException malformed) {
             throw malformed(malformed);
         }
     }
@@ -88,12 +90,12 @@ final class JsonMessages {
                 return Optional.empty();
             }
             return Optional.of(message(in, type.newBuilderForType(), "the body"));
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw malformed(malformed);
         }
     }
 
-    private static Message message(JsonParser in, Message.Builder into, String place) throws IOException {
+    private static Message message(JsonParser in, Message.Builder into, String place) {
         if (in.currentToken() != JsonToken.START_OBJECT) {
             throw refused(place + " must be an object");
         }
@@ -134,7 +136,7 @@ final class JsonMessages {
         return fields;
     }
 
-    private static Object value(JsonParser in, Message.Builder into, FieldDescriptor field) throws IOException {
+    private static Object value(JsonParser in, Message.Builder into, FieldDescriptor field) {
         return switch (field.getType()) {
             case MESSAGE -> message(in, into.newBuilderForField(field), field.getName());
             case BYTES -> bytes(text(in, field), field);
@@ -151,11 +153,11 @@ final class JsonMessages {
         };
     }
 
-    private static String text(JsonParser in, FieldDescriptor field) throws IOException {
+    private static String text(JsonParser in, FieldDescriptor field) {
         if (in.currentToken() != JsonToken.VALUE_STRING) {
             throw refused(field.getName() + " must be a string");
         }
-        return in.getText();
+        return in.getString();
     }
 
     /** Protobuf's JSON mapping allows both alphabets of base64, with or without padding. */
@@ -169,7 +171,7 @@ final class JsonMessages {
         }
     }
 
-    private static Object enumeration(JsonParser in, FieldDescriptor field) throws IOException {
+    private static Object enumeration(JsonParser in, FieldDescriptor field) {
         if (in.currentToken() == JsonToken.VALUE_NUMBER_INT) {
             return field.getEnumType().findValueByNumberCreatingIfUnknown(in.getIntValue());
         }
@@ -181,11 +183,11 @@ final class JsonMessages {
         return value;
     }
 
-    private static Object number(JsonParser in, FieldDescriptor field, boolean unsigned) throws IOException {
+    private static Object number(JsonParser in, FieldDescriptor field, boolean unsigned) {
         JsonToken token = in.currentToken();
         if (token == JsonToken.VALUE_NUMBER_INT || token == JsonToken.VALUE_STRING) {
             try {
-                return unsigned ? Long.parseUnsignedLong(in.getText()) : Long.parseLong(in.getText());
+                return unsigned ? Long.parseUnsignedLong(in.getString()) : Long.parseLong(in.getString());
             } catch (NumberFormatException malformed) {
                 // refused below
             }
@@ -197,8 +199,8 @@ final class JsonMessages {
         return EtcdFailure.of(Code.INVALID_ARGUMENT, what);
     }
 
-    private static EtcdFailure malformed(IOException cause) {
-        String line = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+    private static EtcdFailure malformed(JacksonException cause) {
+        String line = ParserMessage.of(cause).lines().findFirst().orElse("");
         return refused("the body is not well-formed JSON: " + line);
     }
 }

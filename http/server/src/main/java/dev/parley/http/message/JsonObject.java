@@ -1,6 +1,5 @@
 package dev.parley.http.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.Nearest;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A JSON object in the body of a request. Every method throws {@link Problem} with the JSON pointer of the field when the client sent
@@ -91,7 +91,7 @@ public final class JsonObject {
 
     /** @throws Problem when there is a field that is not known */
     public JsonObject only(Collection<String> known) {
-        node.fieldNames().forEachRemaining(name -> {
+        node.propertyNames().forEach(name -> {
             if (!known.contains(name)) {
                 throw Problem.of(
                         ProblemType.UNKNOWN_FIELD,
@@ -120,7 +120,7 @@ public final class JsonObject {
         if (node.size() != 1) {
             throw Problem.field(pointer, "Specify exactly one of " + String.join(", ", known) + ".");
         }
-        return node.fieldNames().next();
+        return node.propertyNames().iterator().next();
     }
 
     public Optional<String> text(String field) {
@@ -128,10 +128,10 @@ public final class JsonObject {
         if (value == null) {
             return Optional.empty();
         }
-        if (!value.isTextual()) {
+        if (!value.isString()) {
             throw Problem.field(pointer(field), field + stringRule(value));
         }
-        return Optional.of(value.textValue());
+        return Optional.of(value.stringValue(null));
     }
 
     /** The reader turns a string with an unpaired surrogate into a node of another type. Only then is Unicode the problem. */
@@ -153,7 +153,7 @@ public final class JsonObject {
     /** A duration of {@code min} to {@code max}. */
     public Optional<Duration> duration(String field, Duration min, Duration max) {
         return Optional.ofNullable(node.get(field)).map(value -> Durations.parse(
-                        value.isTextual() ? value.textValue() : "")
+                        value.isString() ? value.stringValue(null) : "")
                 .filter(given -> given.compareTo(min) >= 0 && given.compareTo(max) <= 0)
                 .orElseThrow(() -> Problem.field(
                         pointer(field),
@@ -209,7 +209,7 @@ public final class JsonObject {
     }
 
     public boolean isText(String field) {
-        return node.has(field) && node.get(field).isTextual();
+        return node.has(field) && node.get(field).isString();
     }
 
     /** The value of a field that must be an object, as JSON. */
@@ -259,10 +259,10 @@ public final class JsonObject {
         }
         List<String> texts = new ArrayList<>(list.size());
         for (JsonNode element : list) {
-            if (!element.isTextual()) {
+            if (!element.isString()) {
                 throw Problem.field(pointer(field) + "/" + texts.size(), "This" + stringRule(element));
             }
-            texts.add(element.textValue());
+            texts.add(element.stringValue(null));
         }
         return texts;
     }

@@ -1,24 +1,26 @@
 package dev.parley.http.message;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import dev.parley.coordination.json.ExactNumbers;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.coordination.text.UserText;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.TextEncoding;
 import dev.parley.store.turns.Turns;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.exc.MismatchedInputException;
 
 /**
  * Reads the JSON texts of clients. All of them are read here, so that the same encodings are taken and the same faults refused everywhere.
@@ -39,7 +41,7 @@ public final class JsonReader {
     private static final Pattern BARE_TEXT =
             Pattern.compile("[\\s\\uFEFF]*+(?!-?[1-9]\\d*+(\\.\\d++)?([eE][-+]?\\d++)?\\s*+$)[^\"\\[{\\x00]++");
 
-    public static final JsonFactory FACTORY = JsonFactory.builder()
+    public static final JsonFactory FACTORY = JsonLimits.factory()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(DEPTH_MAX)
@@ -90,30 +92,26 @@ public final class JsonReader {
                 cause -> Problem.of(ProblemType.MALFORMED_JSON, "The JSON cannot be read: " + cause + "."));
     }
 
-    private interface Parsing {
-        JsonNode run() throws IOException;
-    }
-
-    private static JsonNode tree(Parsing parsing) {
+    private static JsonNode tree(Supplier<JsonNode> parsing) {
         try {
-            JsonNode node = parsing.run();
+            JsonNode node = parsing.get();
             if (node == null || node.isMissingNode()) {
                 throw Problem.of(ProblemType.MALFORMED_JSON, "The body must be JSON.");
             }
             return node;
         } catch (MismatchedInputException trailing) {
             throw Problem.of(ProblemType.MALFORMED_JSON, "There is unexpected content after the JSON value.");
+        } catch (JacksonIOException malformed) {
+            throw Problem.of(ProblemType.MALFORMED_JSON, "The body is not well-formed UTF-8.");
         } catch (JacksonException malformed) {
             throw Problem.of(ProblemType.MALFORMED_JSON, sentence(malformed));
-        } catch (IOException malformed) {
-            throw Problem.of(ProblemType.MALFORMED_JSON, "The body is not well-formed UTF-8.");
         }
     }
 
     /** The pointer to the first text, or the object with the first name, that no encoding can hold; mostly there is none. */
     private static Optional<String> cutText(JsonNode node) {
-        if (node.isTextual()) {
-            return TextEncoding.isWellFormed(node.textValue()) ? Optional.empty() : Optional.of("");
+        if (node.isString()) {
+            return TextEncoding.isWellFormed(node.stringValue()) ? Optional.empty() : Optional.of("");
         }
         if (node.isArray()) {
             for (int i = 0; i < node.size(); i++) {
@@ -137,13 +135,15 @@ public final class JsonReader {
 
     /** What is wrong and where, without the names of the parser's classes. */
     private static String sentence(JacksonException malformed) {
-        String line = malformed.getOriginalMessage().lines().findFirst().orElse("The JSON is malformed");
+        String line = ParserMessage.of(malformed).lines().findFirst().orElse("The JSON is malformed");
         int inside = line.indexOf(" (start marker at ");
         String what = PARSERS_ADVICE
                 .matcher(inside < 0 ? line : line.substring(0, inside))
                 .replaceAll("");
-        JsonLocation at = malformed.getLocation();
-        String where = at == null ? "" : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
+        TokenStreamLocation at = malformed.getLocation();
+        String where = at == null || at.getLineNr() < 0
+                ? ""
+                : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
         Matcher token = UNRECOGNIZED_TOKEN.matcher(what);
         if (token.matches()) {
             return token.group(1) + " is not a JSON value" + where + "; a string needs double quotes.";

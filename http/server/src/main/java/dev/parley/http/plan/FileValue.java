@@ -1,7 +1,7 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A scalar, a list or an empty object that a file defines.
@@ -28,6 +28,6 @@ public record FileValue(String path, JsonNode value, Origin file) {
     }
 
     public boolean isUntypedText() {
-        return value.isTextual() && file.syntax() != Syntax.TYPED;
+        return value.isString() && file.syntax() != Syntax.TYPED;
     }
 }

@@ -1,10 +1,10 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What has to change below one prefix so that it matches the files. All paths are relative to the prefix.

@@ -1,11 +1,5 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -36,6 +30,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Changes the values of one layer by name. A stored value keeps its spelling and its place, and all spellings of a name get the same
@@ -215,7 +215,8 @@ public final class LayerEditor {
         JsonNode value = setting.value();
         Set<Property> spellings = Sets.filter(
                 without(spared, stored.named(setting.name())),
-                other -> other.name().equals(setting.name()) || !LayerValues.refersTo(value.asText(), other.name()));
+                other ->
+                        other.name().equals(setting.name()) || !LayerValues.refersTo(value.asString(""), other.name()));
         for (Property spelling : spellings) {
             JsonNode current = JsonReader.stored(spelling.json());
             write(spelling, spelling.name().equals(setting.name()) ? value : StoredTypes.forSpelling(current, value));
@@ -223,7 +224,7 @@ public final class LayerEditor {
         if (value.isArray()) {
             without(spared, stored.elementsOf(setting.name())).forEach(this::remove);
         }
-        Set<ListElement> elements = value.isContainerNode()
+        Set<ListElement> elements = value.isContainer()
                 ? Set.of()
                 : Sets.filter(listElements.named(setting.name()), element -> !isSpared(spared, element.name()));
         elements.forEach(element -> write(element, value));

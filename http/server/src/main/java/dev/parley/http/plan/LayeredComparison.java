@@ -1,6 +1,5 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LayerNames;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the files of one release with their layers. Properties and env files have only text, and Python and JavaScript take the text

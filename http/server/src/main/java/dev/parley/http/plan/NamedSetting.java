@@ -1,8 +1,5 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.Property;
 import dev.parley.http.appconfig.PropertyNames;
@@ -13,6 +10,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What is always replaced as a whole: one value, or all elements of a list that is stored element by element.

@@ -1,9 +1,5 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.LayerNames;
@@ -30,6 +26,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decides which values a promotion copies. It compares what the application gets in each profile, whichever layer supplies a value and

@@ -1,6 +1,5 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Sets;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -26,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The part of the {@link EffectCheck} that needs only the changed layers: their losses and spellings. */
 public final class ResultChecks {

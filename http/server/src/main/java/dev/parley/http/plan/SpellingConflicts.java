@@ -1,6 +1,5 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.SettingNames;
 import dev.parley.http.appconfig.UnrepresentableConfig;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds edits that would give one environment variable two values within a layer, of which a program would get only one.

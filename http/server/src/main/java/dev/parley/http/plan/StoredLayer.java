@@ -1,8 +1,5 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
@@ -15,6 +12,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The stored entries below one prefix, with objects split into their members as a file's objects are. A file cannot say whether {@code db:

@@ -1,7 +1,5 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.appconfig.Scalar;
@@ -18,6 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /**
  * Moves the values of files to the paths at which they are already stored. The entry {@code db/pool} with the number 20 is exported as
@@ -177,7 +177,7 @@ final class StoredSpelling {
         FileValue value = wanted.get(path);
         return value != null
                 && value.file().syntax() == syntax
-                && text.equals(value.value().textValue());
+                && text.equals(value.value().stringValue(null));
     }
 
     private boolean isFrom(Syntax syntax, String path) {

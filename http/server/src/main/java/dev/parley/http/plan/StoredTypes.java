@@ -1,12 +1,12 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.Problem;
 import dev.parley.store.data.Bytes;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
 
 /** Properties and env files have only strings. Their text takes the type of the value that it replaces, if it spells such a value. */
 public final class StoredTypes {
@@ -21,16 +21,16 @@ public final class StoredTypes {
 
     /** The value for another spelling of its name. It takes the stored type only if its text stays the same, because both become one variable. */
     static JsonNode forSpelling(JsonNode stored, JsonNode value) {
-        return Stream.of(stored, value.isTextual() ? parsed(stored, value) : value)
+        return Stream.of(stored, value.isString() ? parsed(stored, value) : value)
                 .filter(typed -> typed.isValueNode()
                         && value.isValueNode()
-                        && typed.asText().equals(value.asText()))
+                        && typed.asString("null").equals(value.asString("null")))
                 .findFirst()
                 .orElse(value);
     }
 
     private static JsonNode parsed(JsonNode stored, JsonNode string) {
-        String text = string.textValue().trim();
+        String text = string.stringValue(null).trim();
         if (stored.isBoolean() && BOOLEAN.matcher(text).matches()) {
             return BooleanNode.valueOf(Boolean.parseBoolean(text));
         }

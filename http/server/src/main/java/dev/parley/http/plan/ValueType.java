@@ -1,9 +1,9 @@
 package dev.parley.http.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.data.Bytes;
+import tools.jackson.databind.JsonNode;
 
 /** The type of a value, as a warning names it. */
 enum ValueType {
@@ -31,7 +31,7 @@ enum ValueType {
 
     static ValueType of(JsonNode value) {
         return switch (value.getNodeType()) {
-            case STRING -> SealedText.isSealed(value.textValue()) ? SECRET : TEXT;
+            case STRING -> SealedText.isSealed(value.stringValue(null)) ? SECRET : TEXT;
             case NUMBER -> NUMBER;
             case BOOLEAN -> BOOLEAN;
             case ARRAY -> LIST;

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.gossip.chat.Chat;
 import dev.parley.http.api.gossip.GossipServices;
 import dev.parley.http.server.TestServer;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** How the server closes the WebSocket of a chat client that sends too much or reads too slowly. Frames are written by hand. */
 class ChatClosesTest {
@@ -147,7 +147,7 @@ class ChatClosesTest {
     }
 
     private static void collect(Set<Integer> seen, JsonNode message) {
-        int number = Integer.parseInt(message.get("text").asText().strip());
+        int number = Integer.parseInt(message.get("text").asString().strip());
         assertTrue(seen.add(number), "message " + number + " came twice");
     }
 
@@ -158,15 +158,15 @@ class ChatClosesTest {
         Set<Integer> seen = new HashSet<>();
         String after;
         try (Slow slow = new Slow(server.port(), "/v1/chat/rooms/r/ws?user=slow")) {
-            assertEquals("history", slow.read().json().get("type").asText());
+            assertEquals("history", slow.read().json().get("type").asString());
             post(count, i -> "r", i -> String.format("%-8000d", i));
             List<Slow.Frame> frames = slow.readAll();
             assertEquals(4008, frames.getLast().closeCode());
             JsonNode lagged = frames.get(frames.size() - 2).json();
-            assertEquals("lagged", lagged.get("type").asText());
-            after = lagged.get("after").asText();
+            assertEquals("lagged", lagged.get("type").asString());
+            after = lagged.get("after").asString();
             for (Slow.Frame frame : frames) {
-                if (frame.opcode() == 1 && frame.json().get("type").asText().equals("message")) {
+                if (frame.opcode() == 1 && frame.json().get("type").asString().equals("message")) {
                     collect(seen, frame.json());
                 }
             }
@@ -179,9 +179,9 @@ class ChatClosesTest {
                 missed.forEach(message -> collect(seen, message));
                 if (seen.size() < count) {
                     JsonNode lagged = again.read().json();
-                    assertEquals("lagged", lagged.get("type").asText());
+                    assertEquals("lagged", lagged.get("type").asString());
                     assertEquals(4008, again.read().closeCode());
-                    after = lagged.get("after").asText();
+                    after = lagged.get("after").asString();
                 }
             }
         }
@@ -196,8 +196,8 @@ class ChatClosesTest {
             JsonNode frame;
             do {
                 frame = client.read().json();
-            } while (Set.of("history", "presence").contains(frame.get("type").asText()));
-            assertEquals("error", frame.get("type").asText());
+            } while (Set.of("history", "presence").contains(frame.get("type").asString()));
+            assertEquals("error", frame.get("type").asString());
             assertTrue(frame.get("problem").toString().contains("limit-reached"), frame::toString);
         }
         assertEquals(

@@ -45,8 +45,8 @@ class ConditionsTest {
         HttpReply late = server.put("/v1/kv/here", "z", "If-Match: " + current);
         assertEquals(412, late.status());
         assertEquals("precondition-failed", late.problem());
-        assertEquals("If-Match", late.json().get("field").asText());
-        assertEquals("not-applied", late.json().get("outcome").asText());
+        assertEquals("If-Match", late.json().get("field").asString());
+        assertEquals("not-applied", late.json().get("outcome").asString());
         assertEquals(written.revision(), late.json().get("revision").asLong());
         assertEquals(server.revision(), late.revision());
         assertEquals("y", server.get("/v1/kv/here").body());
@@ -93,12 +93,12 @@ class ConditionsTest {
                 server.put("/v1/kv/here", "y", "If-Match: W/" + current),
                 server.delete("/v1/kv/here", "If-Match: W/" + current),
                 server.get("/v1/kv/here", "If-Match: \"1\", W/" + current))) {
-            String detail = refused.json().get("detail").asText();
+            String detail = refused.json().get("detail").asString();
             assertEquals(412, refused.status());
             assertTrue(detail.contains("revision " + revision) && detail.contains("weak"), detail);
         }
         HttpReply strong = server.put("/v1/kv/here", "y", "If-Match: \"W/\"", "If-None-Match: W/\"1\"");
-        assertFalse(strong.json().get("detail").asText().contains("weak"), strong::toString);
+        assertFalse(strong.json().get("detail").asString().contains("weak"), strong::toString);
     }
 
     @Test
@@ -183,7 +183,7 @@ class ConditionsTest {
             HttpReply reply = server.put("/v1/kv/here", "y", header + ": " + value);
             assertEquals(400, reply.status(), reply::toString);
             assertEquals("malformed-header", reply.problem());
-            assertEquals(header, reply.json().get("field").asText());
+            assertEquals(header, reply.json().get("field").asString());
             assertEquals(400, server.get("/v1/kv/here", header + ": " + value).status());
         }
         assertEquals(before, server.revision());
@@ -238,7 +238,7 @@ class ConditionsTest {
             HttpReply reply = server.send(method, target, body, header + ": \"7\"");
             assertEquals(400, reply.status(), reply::toString);
             assertEquals("malformed-header", reply.problem());
-            assertEquals(header, reply.json().get("field").asText());
+            assertEquals(header, reply.json().get("field").asString());
         }
         assertEquals(before, server.revision());
     }

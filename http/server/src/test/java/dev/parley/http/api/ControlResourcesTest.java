@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.gossip.PeerIdentity;
 import dev.parley.coordination.health.NodeReports.Report;
 import dev.parley.coordination.health.StatusBoard;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class ControlResourcesTest {
     private static final UUID OWN = new UUID(1, 1);
@@ -85,15 +85,15 @@ final class ControlResourcesTest {
         JsonNode members = server.get("/v1/members").json();
         assertEquals(1, members.get("members").size());
         JsonNode member = members.at("/members/0");
-        assertEquals("n1", member.get("id").asText());
-        assertEquals(OWN.toString(), member.get("incarnation").asText());
-        assertEquals("http://127.0.0.1:7070", member.get("url").asText());
-        assertEquals("1.2.3", member.get("version").asText());
-        assertEquals("ready", member.get("state").asText());
-        assertEquals("a", member.at("/labels/zone").asText());
-        assertEquals("7", member.at("/labels/rack").asText());
+        assertEquals("n1", member.get("id").asString());
+        assertEquals(OWN.toString(), member.get("incarnation").asString());
+        assertEquals("http://127.0.0.1:7070", member.get("url").asString());
+        assertEquals("1.2.3", member.get("version").asString());
+        assertEquals("ready", member.get("state").asString());
+        assertEquals("a", member.at("/labels/zone").asString());
+        assertEquals("7", member.at("/labels/rack").asString());
         assertTrue(member.get("applied_revision").isIntegralNumber());
-        assertTrue(member.get("since").asText().matches("\\d{4}-.*T.*\\.\\d{3}Z"));
+        assertTrue(member.get("since").asString().matches("\\d{4}-.*T.*\\.\\d{3}Z"));
         assertEquals(404, server.get("/v1/members/n2").status());
         assertEquals(200, server.get("/v1/members/n1").status());
         assertEquals(2, server.get("/v1/members?all").json().get("members").size());
@@ -119,7 +119,7 @@ final class ControlResourcesTest {
     }
 
     private String state() {
-        return server.get("/v1/members/n2").json().get("state").asText();
+        return server.get("/v1/members/n2").json().get("state").asString();
     }
 
     @Test
@@ -131,18 +131,18 @@ final class ControlResourcesTest {
         run(new MemberCommand.ClaimLeadership("n2", new UUID(3, 3)));
 
         JsonNode leader = server.get("/v1/leader").json();
-        assertEquals("n2", leader.get("leader").asText());
-        assertTrue(leader.get("epoch").isTextual());
-        assertTrue(leader.get("since").asText().endsWith("Z"));
+        assertEquals("n2", leader.get("leader").asString());
+        assertTrue(leader.get("epoch").isString());
+        assertTrue(leader.get("since").asString().endsWith("Z"));
 
         assertEquals(204, server.post("/v1/leader:resign", "", TRACE).status());
         assertEquals(503, server.get("/v1/leader").status());
         follow();
         JsonNode lost = server.get("/v1/events?category=leadership").json().at("/events/1");
-        assertEquals("leader_lost", lost.get("name").asText());
-        assertEquals("resigned", lost.at("/data/reason").asText());
+        assertEquals("leader_lost", lost.get("name").asString());
+        assertEquals("resigned", lost.at("/data/reason").asString());
         assertEquals(
-                "0af7651916cd43dd8448eb211c80319c", lost.get("correlation_id").asText());
+                "0af7651916cd43dd8448eb211c80319c", lost.get("correlation_id").asString());
         assertEquals(405, server.get("/v1/leader:resign").status());
     }
 
@@ -159,7 +159,7 @@ final class ControlResourcesTest {
         assertEquals(
                 204,
                 server.post("/v1/leader:resign", "", "Idempotency-Key: resign").status());
-        assertEquals("n1", server.get("/v1/leader").json().get("leader").asText());
+        assertEquals("n1", server.get("/v1/leader").json().get("leader").asString());
     }
 
     @Test
@@ -169,31 +169,31 @@ final class ControlResourcesTest {
         follow();
         JsonNode page = server.get("/v1/events?limit=1").json();
         JsonNode event = page.at("/events/0");
-        assertEquals("node", event.get("scope").asText());
-        assertEquals("system", event.get("category").asText());
-        assertEquals("subsystem_ready", event.get("name").asText());
-        assertEquals("n1", event.get("node").asText());
-        assertEquals("cause", event.get("correlation_id").asText());
-        assertEquals("store", event.at("/data/subsystem").asText());
+        assertEquals("node", event.get("scope").asString());
+        assertEquals("system", event.get("category").asString());
+        assertEquals("subsystem_ready", event.get("name").asString());
+        assertEquals("n1", event.get("node").asString());
+        assertEquals("cause", event.get("correlation_id").asString());
+        assertEquals("store", event.at("/data/subsystem").asString());
         assertEquals(1, event.get("stamp").asInt());
         assertFalse(event.has("revision"));
 
         JsonNode rest =
-                server.get("/v1/events?after=" + page.get("next").asText()).json();
+                server.get("/v1/events?after=" + page.get("next").asString()).json();
         assertEquals(
-                List.of("node_joined", "cluster_formed"), rest.get("events").findValuesAsText("name"));
+                List.of("node_joined", "cluster_formed"), rest.get("events").findValuesAsString("name"));
         JsonNode joined = rest.at("/events/0");
-        assertEquals("cluster", joined.get("scope").asText());
-        assertEquals("c-1", joined.get("id").asText());
-        assertTrue(joined.at("/data/version").isTextual());
+        assertEquals("cluster", joined.get("scope").asString());
+        assertEquals("c-1", joined.get("id").asString());
+        assertTrue(joined.at("/data/version").isString());
         assertTrue(rest.at("/events/1/data/size").isInt(), "what counts is a number");
         assertTrue(joined.has("revision"));
         assertEquals(
                 List.of("cluster_formed"),
-                server.get("/v1/events?after=c-1").json().get("events").findValuesAsText("name"));
+                server.get("/v1/events?after=c-1").json().get("events").findValuesAsString("name"));
         assertEquals(
                 0,
-                server.get("/v1/events?after=" + rest.get("next").asText())
+                server.get("/v1/events?after=" + rest.get("next").asString())
                         .json()
                         .get("events")
                         .size());
@@ -211,24 +211,24 @@ final class ControlResourcesTest {
                 SseClient.open(server, "/v1/events", "Accept: text/event-stream", "Last-Event-ID: c-1")) {
             assertEquals("c-2", stream.next().id());
             board.events().add("system", "later", "");
-            assertTrue(stream.next().data().get("name").asText().equals("later"));
+            assertTrue(stream.next().data().get("name").asString().equals("later"));
         }
     }
 
     @Test
     void thePartsOfTheNodeAreShown() {
         JsonNode starting = server.get("/v1/system").json();
-        assertEquals("starting", starting.get("status").asText());
+        assertEquals("starting", starting.get("status").asString());
         assertEquals(2, starting.get("missing").size());
         board.looked(
                 board.subsystems().look(Map.of("store", true, "gateway", true)).now(), 1_000);
         board.looked(
                 board.subsystems().look(Map.of("store", false, "gateway", true)).now(), 2_000);
         JsonNode degraded = server.get("/v1/system").json();
-        assertEquals("degraded", degraded.get("status").asText());
-        assertEquals("store", degraded.at("/failed/0").asText());
-        assertEquals("store", degraded.at("/missing/0").asText());
-        assertEquals("gateway", degraded.at("/ready/0").asText());
+        assertEquals("degraded", degraded.get("status").asString());
+        assertEquals("store", degraded.at("/failed/0").asString());
+        assertEquals("store", degraded.at("/missing/0").asString());
+        assertEquals("gateway", degraded.at("/ready/0").asString());
         assertEquals(2, degraded.get("expected").size());
     }
 
@@ -236,9 +236,9 @@ final class ControlResourcesTest {
     @DisplayName("health is degraded while a member is away or writes wait, and critical without a quorum")
     void healthFollowsTheMembers() {
         JsonNode degraded = server.get("/v1/health").json();
-        assertEquals("degraded", degraded.get("status").asText());
-        assertEquals("away", degraded.at("/nodes/1/state").asText());
-        assertTrue(degraded.get("last_check").asText().endsWith("Z"));
+        assertEquals("degraded", degraded.get("status").asString());
+        assertEquals("away", degraded.at("/nodes/1/state").asString());
+        assertTrue(degraded.get("last_check").asString().endsWith("Z"));
         run(new LivenessCommand.Enter("n2", OTHER, "1.2.3", List.of(), 1, LivenessCommand.Origin.NONE));
         assertEquals("healthy", health());
 
@@ -249,7 +249,7 @@ final class ControlResourcesTest {
     }
 
     private String health() {
-        return server.get("/v1/health").json().get("status").asText();
+        return server.get("/v1/health").json().get("status").asString();
     }
 
     @Test
@@ -257,17 +257,17 @@ final class ControlResourcesTest {
         assertEquals(202, server.post("/v1/members/self:drain", "", TRACE).status());
         HttpReply ready = server.get("/readyz");
         assertEquals(503, ready.status());
-        assertEquals("gateway", ready.json().at("/missing/0").asText());
-        assertEquals("connected", ready.json().get("zookeeper").asText());
+        assertEquals("gateway", ready.json().at("/missing/0").asString());
+        assertEquals("connected", ready.json().get("zookeeper").asString());
         assertEquals(200, server.get("/livez").status());
         assertEquals(201, server.put("/v1/kv/a", "1").status());
-        assertEquals("leaving", server.get("/v1/members/n1").json().get("state").asText());
-        assertEquals("leaving", server.get("/v1/system").json().get("status").asText());
+        assertEquals("leaving", server.get("/v1/members/n1").json().get("state").asString());
+        assertEquals("leaving", server.get("/v1/system").json().get("status").asString());
         assertEquals(202, server.post("/v1/members/self:drain", "").status());
         JsonNode events = server.get("/v1/events?category=system").json().get("events");
-        assertEquals(List.of("draining"), events.findValuesAsText("name"));
+        assertEquals(List.of("draining"), events.findValuesAsString("name"));
         assertEquals(
                 "0af7651916cd43dd8448eb211c80319c",
-                events.get(0).get("correlation_id").asText());
+                events.get(0).get("correlation_id").asString());
     }
 }

@@ -28,8 +28,8 @@ class DiskFullTest {
 
     private static void assertFull(HttpReply reply) {
         assertEquals(507, reply.status(), reply::toString);
-        assertEquals("urn:parley:problem:disk-full", reply.json().get("type").asText());
-        assertEquals("not-applied", reply.json().get("outcome").asText());
+        assertEquals("urn:parley:problem:disk-full", reply.json().get("type").asString());
+        assertEquals("not-applied", reply.json().get("outcome").asString());
     }
 
     private static final String PUT = "{\"put\":{\"key\":\"a\",\"value\":\"2\"}}";

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.cluster.TestFacts;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
@@ -14,6 +13,7 @@ import dev.parley.store.storage.StateStore.Room;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** A node whose disk is nearly full says so, with numbers, wherever somebody may look. */
 class DiskShortageTest {
@@ -44,7 +44,7 @@ class DiskShortageTest {
 
             HttpReply refused = server.put("/v1/kv/a", "2");
             assertEquals(507, refused.status());
-            String detail = refused.json().get("detail").asText();
+            String detail = refused.json().get("detail").asString();
             assertTrue(
                     detail.endsWith(
                             "200 MiB free in /data/tables, but storage.reserve requires 256 MiB. A compaction would free"

@@ -3,7 +3,6 @@ package dev.parley.http.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.EntryCodec;
@@ -16,6 +15,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class NodeResourcesTest {
     private static TestServer server;
@@ -45,14 +45,14 @@ class NodeResourcesTest {
         HttpReply reply = server.get("/v1/status");
         assertEquals(200, reply.status());
         JsonNode status = reply.json();
-        assertEquals("n1", status.get("node").asText());
-        assertEquals("test", status.get("cluster").asText());
-        assertEquals("1.2.3", status.get("version").asText());
-        assertTrue(status.get("role").asText().matches("leader|follower"));
+        assertEquals("n1", status.get("node").asString());
+        assertEquals("test", status.get("cluster").asString());
+        assertEquals("1.2.3", status.get("version").asString());
+        assertTrue(status.get("role").asString().matches("leader|follower"));
         assertTrue(status.get("applied_index").asLong() > 0);
         assertTrue(status.has("revision"));
-        assertEquals("connected", status.at("/zookeeper/state").asText());
-        assertEquals("embedded", status.at("/zookeeper/mode").asText());
+        assertEquals("connected", status.at("/zookeeper/state").asString());
+        assertEquals("embedded", status.at("/zookeeper/mode").asString());
         assertEquals(42, status.get("uptime_seconds").asLong());
         assertTrue(status.get("trim_held_by").isArray());
     }
@@ -83,9 +83,9 @@ class NodeResourcesTest {
         server.alive.add("n1");
         server.alive.add("m7");
         JsonNode member = server.get("/v1/members/m7").json();
-        assertEquals("m7", member.get("id").asText());
-        assertEquals("http://10.0.0.7:7070", member.get("url").asText());
-        assertEquals("joining", member.get("state").asText());
+        assertEquals("m7", member.get("id").asString());
+        assertEquals("http://10.0.0.7:7070", member.get("url").asString());
+        assertEquals("joining", member.get("state").asString());
         JsonNode all = server.get("/v1/members").json();
         assertTrue(all.get("members").size() >= 2, all::toString);
         assertTrue(all.has("revision"));
@@ -112,7 +112,7 @@ class NodeResourcesTest {
                 member.header("Access-Control-Allow-Origin").orElseThrow());
         HttpReply foreign = server.put("/v1/kv/cors", "x", "Origin: http://evil.example");
         assertEquals(403, foreign.status());
-        assertEquals("not-applied", foreign.json().get("outcome").asText());
+        assertEquals("not-applied", foreign.json().get("outcome").asString());
         HttpReply read = server.get("/v1/kv/cors", "Origin: http://evil.example");
         assertEquals(200, read.status());
         assertTrue(read.header("Access-Control-Allow-Origin").isEmpty());

@@ -4,10 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
@@ -28,6 +24,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sends mutated permissions and roll-out stages to a node. {@link FuzzTest} rarely gets past the JSON around them. Each request must either
@@ -168,7 +168,7 @@ class NotationFuzzTest {
     /** Changes the text in one of {@code oneIn} cases, by inserting and deleting, or by replacing it with another JSON value. */
     private static JsonNode mutated(SplittableRandom random, String valid, int oneIn) {
         if (random.nextInt(oneIn) > 0) {
-            return JSON.textNode(valid);
+            return JSON.stringNode(valid);
         }
         if (random.nextInt(10) == 0) {
             return anyValue(random);
@@ -184,7 +184,7 @@ class NotationFuzzTest {
                 text.insert(at, FuzzRequests.pick(random, FRAGMENTS));
             }
         }
-        return JSON.textNode(text.toString());
+        return JSON.stringNode(text.toString());
     }
 
     private static JsonNode anyValue(SplittableRandom random) {
@@ -197,7 +197,7 @@ class NotationFuzzTest {
                         JSON.numberNode(0.5),
                         JSON.numberNode(1e300),
                         JSON.numberNode(Long.MAX_VALUE),
-                        JSON.textNode(""),
+                        JSON.stringNode(""),
                         JSON.arrayNode(),
                         JSON.objectNode()));
     }

@@ -92,7 +92,7 @@ class ProtocolTest {
         for (String body : List.of("9", "")) {
             HttpReply reply = server.put(path, body, "Content-Range: bytes 2-2/9");
             assertEquals("malformed-header", reply.problem());
-            assertEquals("Content-Range", reply.json().get("field").asText());
+            assertEquals("Content-Range", reply.json().get("field").asString());
         }
         assertEquals(before, server.revision());
     }
@@ -143,7 +143,7 @@ class ProtocolTest {
         assertTrue(header.json().get("events").isEmpty(), "the header is newer than the address");
         assertEquals(
                 "Last-Event-ID",
-                server.get(path + "x", json).json().get("field").asText());
+                server.get(path + "x", json).json().get("field").asString());
         assertEquals(
                 "unknown-parameter", server.get("/v1/kv/here?lastEventId=1").problem());
     }
@@ -158,7 +158,7 @@ class ProtocolTest {
         assertEquals(Optional.of("13"), version.header("Sec-WebSocket-Version"));
         HttpReply typed = server.post("/v1/txn", "{}", "Content-Type: text/html; charset=utf-8");
         assertEquals(415, typed.status());
-        assertTrue(typed.json().get("detail").asText().contains("text/html"), typed::toString);
+        assertTrue(typed.json().get("detail").asString().contains("text/html"), typed::toString);
     }
 
     @ParameterizedTest

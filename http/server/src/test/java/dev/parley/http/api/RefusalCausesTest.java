@@ -28,7 +28,7 @@ class RefusalCausesTest {
     }
 
     private static void assertDetail(String expected, HttpReply reply) {
-        assertTrue(reply.json().path("detail").asText().contains(expected), reply::toString);
+        assertTrue(reply.json().path("detail").asString().contains(expected), reply::toString);
     }
 
     @Test
@@ -47,7 +47,7 @@ class RefusalCausesTest {
     void aDurationMayBeGivenInDays() {
         assertEquals(
                 "24h",
-                server.post("/v1/leases", "{\"ttl\":\"1d\"}").json().path("ttl").asText());
+                server.post("/v1/leases", "{\"ttl\":\"1d\"}").json().path("ttl").asString());
     }
 
     @Test
@@ -72,7 +72,7 @@ class RefusalCausesTest {
     @Test
     void theEtcdApiNamesTheLimitOfALease() {
         String lease =
-                server.post("/v1/leases", "{\"ttl\":\"1h\"}").json().get("id").asText();
+                server.post("/v1/leases", "{\"ttl\":\"1h\"}").json().get("id").asString();
         server.post(
                 "/v1/bulk?timeout=60s",
                 IntStream.range(0, 10_000)

@@ -26,10 +26,10 @@ class RequestLimitsTest {
 
     private static void assertProblem(HttpReply reply, int status, String name, String field) {
         assertEquals(status, reply.status(), reply::toString);
-        assertEquals("urn:parley:problem:" + name, reply.json().get("type").asText());
-        assertEquals("not-applied", reply.json().get("outcome").asText());
+        assertEquals("urn:parley:problem:" + name, reply.json().get("type").asString());
+        assertEquals("not-applied", reply.json().get("outcome").asString());
         if (!field.isEmpty()) {
-            assertEquals(field, reply.json().get("field").asText());
+            assertEquals(field, reply.json().get("field").asString());
         }
     }
 

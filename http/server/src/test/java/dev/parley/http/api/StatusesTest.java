@@ -54,13 +54,13 @@ class StatusesTest {
         assertEquals("application/problem+json", reply.header("Content-Type").orElseThrow());
         assertEquals(type, reply.problem());
         assertEquals("n1", reply.header("Parley-Node").orElseThrow());
-        assertEquals("n1", reply.json().get("node").asText());
+        assertEquals("n1", reply.json().get("node").asString());
         assertEquals(
                 reply.header("Parley-Request-Id").orElseThrow(),
-                reply.json().get("request_id").asText());
+                reply.json().get("request_id").asString());
         assertEquals(status, reply.json().get("status").asInt());
-        assertFalse(reply.json().get("title").asText().isEmpty());
-        assertFalse(reply.json().get("detail").asText().isEmpty());
+        assertFalse(reply.json().get("title").asString().isEmpty());
+        assertFalse(reply.json().get("detail").asString().isEmpty());
         assertFalse(reply.body().contains("org.eclipse") || reply.body().contains("java."), reply::toString);
     }
 
@@ -149,7 +149,7 @@ class StatusesTest {
         assertProblem(404, "no-such-route", server.get(path));
         HttpReply post = server.post(path, "x");
         assertProblem(404, "no-such-route", post);
-        assertEquals("not-applied", post.json().get("outcome").asText());
+        assertEquals("not-applied", post.json().get("outcome").asString());
     }
 
     @ParameterizedTest
@@ -232,7 +232,7 @@ class StatusesTest {
         String method = path.endsWith("txn") || path.endsWith("bulk") ? "POST" : "PUT";
         HttpReply reply = server.send(method, path, "{}", "Content-Encoding: gzip");
         assertProblem(415, "unsupported-type", reply);
-        assertEquals("Content-Encoding", reply.json().get("field").asText());
+        assertEquals("Content-Encoding", reply.json().get("field").asString());
         assertEquals(
                 501,
                 server.raw(
@@ -322,7 +322,7 @@ class StatusesTest {
         assertTrue(reply.status() >= 400 && reply.status() != 500, reply::toString);
         assertProblem(reply.status(), reply.problem(), reply);
         if (!request.startsWith("GET ")) {
-            assertEquals("not-applied", reply.json().get("outcome").asText());
+            assertEquals("not-applied", reply.json().get("outcome").asString());
         }
     }
 

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;
@@ -27,6 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** JSON in the encodings that files come in, sent to every resource that takes it. */
 class TextBodiesTest {
@@ -56,7 +57,7 @@ class TextBodiesTest {
                     .newDecoder()
                     .decode(java.nio.ByteBuffer.wrap(reply.bytes()))
                     .toString());
-        } catch (IOException malformed) {
+        } catch (IOException | JacksonException malformed) {
             throw new AssertionError(reply.toString(), malformed);
         }
     }
@@ -91,11 +92,11 @@ class TextBodiesTest {
         HttpReply cut = server.send(method, path, encoded(body.replace("§", "cut \\ud83d"), "UTF-8"));
         assertEquals(400, cut.status(), cut::toString);
         assertEquals("malformed-field", cut.problem(), cut::toString);
-        assertEquals(field, cut.json().get("field").asText());
+        assertEquals(field, cut.json().get("field").asString());
         for (String charset : List.of("ISO-8859-1", "UTF-16LE", "UTF-32BE")) {
             HttpReply other = server.send(method, path, encoded(body.replace("§", "gr\u00fcn"), charset));
             assertEquals(400, other.status(), other::toString);
-            assertTrue(other.json().get("detail").asText().endsWith("as UTF-8."), other::toString);
+            assertTrue(other.json().get("detail").asString().endsWith("as UTF-8."), other::toString);
         }
         assertEquals(before, server.revision());
     }
@@ -106,13 +107,13 @@ class TextBodiesTest {
         String json = "{\"a\": \"" + WORD + "\"}\r\n";
         String path = "/v1/config/encoded/" + charset;
         HttpReply put = server.send("PUT", path, encoded("\ufeff" + json, charset));
-        assertEquals(WORD, put.json().at("/value/a").asText(), put::toString);
+        assertEquals(WORD, put.json().at("/value/a").asString(), put::toString);
         assertArrayEquals(encoded(json, "UTF-8"), server.get(path).bytes());
         assertEquals(
                 WORD,
                 strict(server.get("/v1/config?prefix=encoded/"))
                         .at("/encoded~1" + charset + "/a")
-                        .asText());
+                        .asString());
     }
 
     @Test
@@ -140,8 +141,8 @@ class TextBodiesTest {
         JsonNode flat = strict(server.get("/v1/config?prefix=former/"));
         assertEquals(stored.size(), flat.size(), flat::toString);
         assertEquals(1, flat.at("/former~1v0/a").asInt());
-        assertEquals(WORD, flat.at("/former~1v1").asText());
-        assertEquals(WORD, flat.at("/former~1v2/0").asText());
+        assertEquals(WORD, flat.at("/former~1v1").asString());
+        assertEquals(WORD, flat.at("/former~1v2/0").asString());
         assertEquals(1, strict(server.get("/v1/config/former/v0")).get("a").asInt());
         for (String form : List.of("tree", "yaml", "properties", "env")) {
             HttpReply read = server.get("/v1/config?prefix=former/&as=" + form);
@@ -156,7 +157,7 @@ class TextBodiesTest {
         try (SseClient watcher = SseClient.open(server, "/v1/config-watch?prefix=former/&from=" + first)) {
             assertEquals("bookmark", watcher.next().name());
             assertEquals(1, watcher.next().data().at("/events/0/value/a").asInt());
-            assertEquals(WORD, watcher.next().data().at("/events/0/value").asText());
+            assertEquals(WORD, watcher.next().data().at("/events/0/value").asString());
         }
     }
 
@@ -184,7 +185,7 @@ class TextBodiesTest {
         String token = server.post(path, "{\"candidate\":\"a\",\"ttl\":\"1h\"}")
                 .json()
                 .get("token")
-                .asText();
+                .asString();
         for (String charset : List.of("UTF-8", "UTF-16LE")) {
             byte[] body = encoded("\ufeff{\"value\":\"" + WORD + charset + "\"}", charset);
             assertEquals(
@@ -192,7 +193,7 @@ class TextBodiesTest {
                     server.send("PUT", path + "/holders/" + token + "/value", body)
                             .status());
             assertEquals(
-                    WORD + charset, server.get(path).json().at("/leader/value").asText());
+                    WORD + charset, server.get(path).json().at("/leader/value").asString());
         }
         HttpReply cut = server.put(path + "/holders/" + token + "/value", "{\"value\":\"\\ud83d\"}");
         assertEquals("malformed-field", cut.problem(), cut::toString);
@@ -201,7 +202,7 @@ class TextBodiesTest {
                 server.put(path + "/holders/" + token + "/value", "{\"url\":\"\"}")
                         .status());
         assertEquals(
-                "{\"url\":\"\"}", server.get(path).json().at("/leader/value").asText());
+                "{\"url\":\"\"}", server.get(path).json().at("/leader/value").asString());
     }
 
     /** Other readers than those of JavaScript have more digits than a double, all of them know -0.0, and shells know no exponents. */
@@ -234,7 +235,7 @@ class TextBodiesTest {
     void aParameterThatIsNoTextIsRefused() {
         HttpReply refused = server.put("/v1/config/commented?comment=gr%FCn", "1");
         assertEquals("malformed-parameter", refused.problem(), refused::toString);
-        assertEquals("comment", refused.json().get("field").asText());
+        assertEquals("comment", refused.json().get("field").asString());
         assertEquals(404, server.get("/v1/config/commented").status());
     }
 

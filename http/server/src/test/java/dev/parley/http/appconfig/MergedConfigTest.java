@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.StringNode;
 
 class MergedConfigTest {
     /** Layers are separated by {@code ;}, weakest first. Each is a JSON object of entries, with single quotes. */
@@ -153,7 +153,7 @@ class MergedConfigTest {
             String value = random.ints(random.nextInt(6), 0, 11)
                     .mapToObj(at -> "'\"$`\\\n #!a(".substring(at, at + 1))
                     .collect(Collectors.joining());
-            scalars.add(new Scalar("v" + i, TextNode.valueOf(value), "v" + i));
+            scalars.add(new Scalar("v" + i, StringNode.valueOf(value), "v" + i));
             script.append("printf '%s|' \"$V").append(i).append("\"\n");
             expected.append(value).append('|');
         }

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.server.TestServer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 final class AuditSentenceTest {
     /** The past tense follows a rule with exceptions, so somebody must have read each form once. */
@@ -52,7 +52,7 @@ final class AuditSentenceTest {
         ObjectNode line = JsonNodeFactory.instance.objectNode();
         line.put("method", parts[0]).put("route", parts[1]).put("status", status);
         List.of(objects).forEach(line.putArray("objects")::add);
-        return LegacySentences.complete(line).path("sentence").asText();
+        return LegacySentences.complete(line).path("sentence").asString();
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.Check;
 import dev.parley.client.ClusterConfig;
 import dev.parley.client.ConditionalWrite;
@@ -54,6 +53,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import tools.jackson.databind.JsonNode;
 
 /** What the client's calls do, both against a real node and against the stand-in for users' unit tests. */
 abstract class ClientCallsContract {
@@ -412,19 +412,19 @@ abstract class ClientCallsContract {
                 () -> parley.runOnce("report", due, () -> {
                     throw new IllegalStateException("the disk is full");
                 }));
-        assertEquals("failed", lastRun(parley).path("state").asText());
+        assertEquals("failed", lastRun(parley).path("state").asString());
         assertFalse(lastRun(parley).has("next"));
 
         parley.runOnce("report", RunSchedule.at(due.plusSeconds(1), after -> next), term -> {
             JsonNode run = lastRun(parley);
-            assertEquals("running", run.path("state").asText());
-            assertEquals("failed", run.path("previous").asText());
+            assertEquals("running", run.path("state").asString());
+            assertEquals("failed", run.path("previous").asString());
             assertEquals(next.getEpochSecond(), run.path("next").asLong(), "a run that never ends must become overdue");
             assertEquals(term.token(), run.path("term").asLong());
             Thread.currentThread().interrupt();
         });
         assertTrue(Thread.interrupted(), "the program's own interrupt stays");
-        assertEquals("done", lastRun(parley).path("state").asText());
+        assertEquals("done", lastRun(parley).path("state").asString());
         assertEquals(next.getEpochSecond(), lastRun(parley).path("next").asLong());
 
         parley.runOnce("report", due.plusSeconds(2), () -> parley.keys().delete("once-per/report"));
@@ -457,7 +457,7 @@ abstract class ClientCallsContract {
             parley.keys().fencedBy(term).put("checkpoint", "saved");
         });
 
-        assertEquals("done", lastRun(client()).path("state").asText());
+        assertEquals("done", lastRun(client()).path("state").asString());
     }
 
     private static Executable refusal(String type, Executable call) {

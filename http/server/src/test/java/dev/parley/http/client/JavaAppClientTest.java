@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.AppClient;
 import dev.parley.client.ClientSettings;
 import dev.parley.client.ConfigBinding;
@@ -49,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Application bindings and the cache of the Java client against a real node. Each test has an application and a client name of its own. */
 @Tag("slow")
@@ -121,7 +121,7 @@ class JavaAppClientTest {
         server.get("/v1/config-acks?client=" + client)
                 .json()
                 .get("items")
-                .forEach(report -> reports.put(report.path("prefix").asText(), report));
+                .forEach(report -> reports.put(report.path("prefix").asString(), report));
         return reports;
     }
 
@@ -129,7 +129,7 @@ class JavaAppClientTest {
     private static JsonNode awaitReport(String layer, String status, long since) {
         String client = layer.substring(0, layer.indexOf('/'));
         until(() -> Optional.ofNullable(reports(client).get(layer))
-                .filter(report -> report.get("status").asText().equals(status)
+                .filter(report -> report.get("status").asString().equals(status)
                         && report.get("revision").asLong() >= since)
                 .isPresent());
         return reports(client).get(layer);
@@ -154,7 +154,8 @@ class JavaAppClientTest {
             awaitReport("merged/_base/", "applied", put("merged/_base/db/max-size", "11"));
             assertEquals(List.of(first), applied, "a hidden value does not reach the program");
             JsonNode rejected = awaitReport("merged/_base/", "rejected", put("merged/_base/db/timeout", "30"));
-            assertTrue(rejected.get("reason").asText().startsWith("timeout: expected a duration"), rejected::toString);
+            assertTrue(
+                    rejected.get("reason").asString().startsWith("timeout: expected a duration"), rejected::toString);
             assertEquals(first, pool.get());
             awaitReport(
                     "merged/_base/",
@@ -190,15 +191,16 @@ class JavaAppClientTest {
                 .bind("db/", Pool.class)) {
             awaitReport("staged/prod/", "applied", start);
             String good = rollOut("staged/_base/db/timeout", "\"1s\"");
-            until(() -> server.get(good).json().at("/reports/0/status").asText().equals("applied"));
+            until(() ->
+                    server.get(good).json().at("/reports/0/status").asString().equals("applied"));
             String bad = rollOut("staged/prod/db/max-size", "5000");
-            until(() -> server.get(bad).json().get("state").asText().equals("stopped"));
+            until(() -> server.get(bad).json().get("state").asString().equals("stopped"));
             assertEquals(
                     "staged rejected it: too many connections",
-                    server.get(bad).json().get("reason").asText());
+                    server.get(bad).json().get("reason").asString());
             awaitReport("staged/prod/", "applied", Long.parseLong(bad.substring(bad.lastIndexOf('/') + 1)));
             assertEquals(20, pool.get().maxSize());
-            assertEquals("running", server.get(good).json().get("state").asText());
+            assertEquals("running", server.get(good).json().get("state").asString());
         }
     }
 
@@ -216,7 +218,7 @@ class JavaAppClientTest {
             awaitReport(
                     name + "/prod/" + (byPath ? "db/" : ""), "applied", Long.parseLong(bad.replaceFirst(".*/", "")));
             assertEquals(new Pool(20, Optional.of(Duration.ofSeconds(1))), pool.get());
-            assertEquals("running", server.get(good).json().get("state").asText());
+            assertEquals("running", server.get(good).json().get("state").asString());
         }
     }
 
@@ -242,7 +244,7 @@ class JavaAppClientTest {
                 awaitReport("two/x/", "applied", 0);
                 assertEquals(
                         "rejected",
-                        reports("two").get("two/prod/").get("status").asText());
+                        reports("two").get("two/prod/").get("status").asString());
                 until(() -> server.get("/v1/config-instances/two").body().contains("\"state\":\"rejected\""));
                 awaitReport("two/prod/", "applied", put("two/prod/db/max-size", "30"));
                 assertEquals(List.of(30, "info"), List.of(pool.get().maxSize(), level.get()));
@@ -258,7 +260,7 @@ class JavaAppClientTest {
         assertEquals("maxSize: no value is set", refused.getMessage());
         assertEquals(
                 refused.getMessage(),
-                reports("first").get("first/prod/").get("reason").asText());
+                reports("first").get("first/prod/").get("reason").asString());
     }
 
     @Test
@@ -274,7 +276,7 @@ class JavaAppClientTest {
             JsonNode report =
                     awaitReport("vault/prod/", "rejected", putSecret("vault/prod/", "db/password", "Zk9-second"));
             assertFalse(report.toString().toLowerCase(Locale.ROOT).contains("zk9"), report::toString);
-            assertTrue(report.get("reason").asText().contains("IllegalStateException"), report::toString);
+            assertTrue(report.get("reason").asString().contains("IllegalStateException"), report::toString);
         }
     }
 
@@ -376,7 +378,7 @@ class JavaAppClientTest {
     }
 
     private static void awaitField(String rollout, String pointer, String value) {
-        until(() -> server.get(rollout).json().at(pointer).asText().equals(value));
+        until(() -> server.get(rollout).json().at(pointer).asString("").equals(value));
     }
 
     private static boolean isCached(Path cache, int maxSize) throws IOException {
@@ -461,7 +463,7 @@ class JavaAppClientTest {
         try (var logins = app("nulls").bind("login/", Logins.class)) {
             assertEquals(new Login("a"), logins.get().db());
             assertEquals(Optional.empty(), logins.get().mail());
-            assertEquals("c", logins.get().proxy().path("password").asText());
+            assertEquals("c", logins.get().proxy().path("password").asString());
         }
     }
 
@@ -510,8 +512,8 @@ class JavaAppClientTest {
             server.post(first + ":abort", "");
 
             until(() ->
-                    server.get(second).json().at("/reports/0/status").asText().matches("applied|rejected"));
-            assertEquals("running", server.get(second).json().get("state").asText());
+                    server.get(second).json().at("/reports/0/status").asString().matches("applied|rejected"));
+            assertEquals("running", server.get(second).json().get("state").asString());
             until(() -> pool.get().equals(new Pool(20, Optional.of(Duration.ofSeconds(1)))));
         }
     }

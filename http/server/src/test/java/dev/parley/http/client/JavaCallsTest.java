@@ -67,7 +67,7 @@ class JavaCallsTest extends ClientCallsContract {
 
     @Override
     void expireLeases() {
-        server.get("/v1/leases").json().findValuesAsText("id").forEach(id -> server.delete("/v1/leases/" + id));
+        server.get("/v1/leases").json().findValuesAsString("id").forEach(id -> server.delete("/v1/leases/" + id));
     }
 
     @Test

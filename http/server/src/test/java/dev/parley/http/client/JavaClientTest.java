@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.Check;
 import dev.parley.client.ClientSettings;
 import dev.parley.client.ConditionalWrite;
@@ -43,6 +42,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The Java client against a real node. */
 class JavaClientTest {
@@ -281,7 +281,7 @@ class JavaClientTest {
             awaitReport("applied", sixth);
             long bad = server.put("/v1/config/db/size", "0").revision();
             JsonNode report = awaitReport("rejected", bad);
-            assertEquals("a pool needs a connection", report.get("reason").asText());
+            assertEquals("a pool needs a connection", report.get("reason").asString());
             assertEquals(6, pool.get().size());
             assertEquals(sixth, pool.revision());
             server.put("/v1/config/db/size", "7");
@@ -295,7 +295,7 @@ class JavaClientTest {
             found[0] = server.get("/v1/config-acks?client=web-17&prefix=db/")
                     .json()
                     .at("/items/0");
-            return found[0].path("status").asText().equals(status)
+            return found[0].path("status").asString().equals(status)
                     && found[0].path("revision").asLong() == revision;
         });
         return found[0];
@@ -307,6 +307,6 @@ class JavaClientTest {
         var missing = assertThrows(IllegalArgumentException.class, () -> parley.bind("bad/pool", Pool.class));
         assertTrue(missing.getMessage().startsWith("size: "), missing::getMessage);
         JsonNode report = server.get("/v1/config-acks?path=bad/pool").json().at("/items/0");
-        assertEquals("rejected", report.path("status").asText());
+        assertEquals("rejected", report.path("status").asString());
     }
 }

@@ -81,7 +81,7 @@ class PendingRestartTest {
     }
 
     private void await(String expected, String target, String pointer) throws InterruptedException {
-        while (!server.get(target).json().at(pointer).asText().equals(expected)) {
+        while (!server.get(target).json().at(pointer).asString("").equals(expected)) {
             Thread.sleep(50);
         }
     }

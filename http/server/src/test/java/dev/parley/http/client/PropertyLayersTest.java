@@ -67,7 +67,7 @@ class PropertyLayersTest {
             server.get("/spring/" + application + "/prod")
                     .json()
                     .at("/propertySources/0/source")
-                    .forEachEntry((name, value) -> expected.put(name, value.asText()));
+                    .forEachEntry((name, value) -> expected.put(name, value.asString("")));
             Map<String, String> actual = new TreeMap<>();
             read(application)
                     .forEach(property ->

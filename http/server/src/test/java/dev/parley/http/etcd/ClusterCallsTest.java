@@ -3,12 +3,12 @@ package dev.parley.http.etcd;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.cluster.TestFacts;
 import dev.parley.http.server.TestServer;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ClusterCallsTest {
     private final AtomicLong logBytesMax = new AtomicLong(Long.MAX_VALUE);
@@ -35,7 +35,7 @@ class ClusterCallsTest {
             server.node().useNewestFormat();
             JsonNode healthy = status(server);
             assertEquals(Headers.idOf("n1"), healthy.path("leader").asLong());
-            assertEquals("12345", healthy.path("dbSize").asText());
+            assertEquals("12345", healthy.path("dbSize").asString());
             assertTrue(healthy.path("errors").isMissingNode(), healthy::toString);
 
             logBytesMax.set(0);
@@ -44,7 +44,7 @@ class ClusterCallsTest {
                     server.post("/v3/maintenance/alarm", "{}")
                             .json()
                             .at("/alarms/0/alarm")
-                            .asText());
+                            .asString());
             logBytesMax.set(Long.MAX_VALUE);
 
             server.node().disconnect();

@@ -3,8 +3,6 @@ package dev.parley.http.etcd;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Message;
 import dev.parley.http.api.access.RightsMatrix;
 import dev.parley.http.api.access.RightsMatrix.Row;
@@ -38,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What each call of the etcd API gives each kind of client, as {@code access/etcd-matrix.csv} says. In its messages, text in angle brackets
@@ -128,7 +128,7 @@ final class EtcdRightsMatrixTest {
             String lease = matrix.done("app_inside", "POST /v1/leases {\"ttl\":\"1h\"}")
                     .json()
                     .path("id")
-                    .asText();
+                    .asString();
             for (Row row : RightsMatrix.rows(TABLE)) {
                 String expected = row.expected(client);
                 EtcdCall call = calls.get(row.fields().get(0));
@@ -193,17 +193,17 @@ final class EtcdRightsMatrixTest {
                     JSON.readTree(answer.thenApplyAsync(begun -> firstLine(call, begun), Thread::startVirtualThread)
                             .get(patience.toMillis(), TimeUnit.MILLISECONDS));
             if (first.has("status")) { // a problem, from before the call was looked at
-                return first.path("status").asText();
+                return first.path("status").asString();
             }
             JsonNode error = first.path("error");
             if (error.isMissingNode()) {
-                return ofWatch(first.at("/result/cancel_reason").asText());
+                return ofWatch(first.at("/result/cancel_reason").asString());
             }
             return error.isObject()
                     ? ofFailure(
                             error.path("grpc_code").asInt(),
-                            error.path("message").asText())
-                    : ofFailure(first.path("code").asInt(), error.asText());
+                            error.path("message").asString())
+                    : ofFailure(first.path("code").asInt(), error.asString(""));
         } catch (TimeoutException nothing) {
             return "silent";
         } finally {

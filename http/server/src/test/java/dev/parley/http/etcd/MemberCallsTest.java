@@ -3,7 +3,6 @@ package dev.parley.http.etcd;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.zookeeper.voters.VoterChange;
 import dev.parley.coordination.zookeeper.voters.VoterCount;
 import dev.parley.http.api.cluster.TestFacts;
@@ -23,6 +22,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class MemberCallsTest {
     private final Set<String> voting = new ConcurrentSkipListSet<>(Set.of("n1"));
@@ -80,7 +80,8 @@ class MemberCallsTest {
     private static List<String> members(JsonNode response) {
         List<String> members = new ArrayList<>();
         for (JsonNode member : response.path("members")) {
-            members.add(member.get("name").asText() + (member.path("isLearner").asBoolean() ? " learns" : ""));
+            members.add(
+                    member.get("name").asString() + (member.path("isLearner").asBoolean() ? " learns" : ""));
         }
         return members;
     }
@@ -91,7 +92,7 @@ class MemberCallsTest {
         assertEquals(List.of("n1", "n2"), members(call("promote")));
         assertEquals(
                 "etcdserver: can only promote a learner member",
-                call("promote").get("message").asText());
+                call("promote").get("message").asString());
         assertEquals(List.of("n1"), members(call("remove")));
         assertEquals(Set.of("n1"), voting);
     }
@@ -103,7 +104,7 @@ class MemberCallsTest {
         assertEquals(9, call("remove").get("code").asInt());
         result = new ChangeResult.Unknown("the leader has not confirmed it");
         assertEquals(
-                "etcdserver: request timed out", call("remove").get("message").asText());
+                "etcdserver: request timed out", call("remove").get("message").asString());
         assertEquals(List.of("n1", "n2"), members(call("list")));
     }
 

@@ -2,11 +2,11 @@ package dev.parley.http.message;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class JsonWriterTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -24,7 +24,7 @@ class JsonWriterTest {
             }
             JsonWriter json = new JsonWriter(1);
             json.object().name("t").text(text.toString()).end();
-            assertEquals(text.toString(), JSON.readTree(json.toBytes()).get("t").textValue());
+            assertEquals(text.toString(), JSON.readTree(json.toBytes()).get("t").stringValue(null));
         }
     }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.parley.http.etcd.message.RangeRequest;
@@ -21,6 +20,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class ConnectionReserveTest {
     private static final String PADDING = "X-Padding: " + "x".repeat(24_000);
@@ -50,7 +50,7 @@ final class ConnectionReserveTest {
                 == 201);
         JsonNode made =
                 server.post("/v1/access/tokens", "{\"user\":\"" + name + "\"}").json();
-        return "Authorization: Bearer " + made.path("token").asText();
+        return "Authorization: Bearer " + made.path("token").asString();
     }
 
     /** Sends a request on a new connection, and leaves that connection open. */
@@ -67,7 +67,7 @@ final class ConnectionReserveTest {
                 .json()
                 .path("limits")
                 .valueStream()
-                .filter(limit -> limit.path("limit").asText().equals("connection-bytes"))
+                .filter(limit -> limit.path("limit").asString().equals("connection-bytes"))
                 .findFirst()
                 .orElseThrow()
                 .path("holders");
@@ -128,7 +128,7 @@ final class ConnectionReserveTest {
     void aNodeIsFullOnlyForTheUserWhoFilledIt() throws IOException {
         HttpReply refused = useUpShareOfOrders();
         assertEquals("node-full", refused.problem());
-        assertEquals("share", refused.json().path("exhausted").asText(), refused::body);
+        assertEquals("share", refused.json().path("exhausted").asString(), refused::body);
         assertEquals(Optional.of("close"), refused.header("Connection"));
         for (String path : List.of("/v1/kv/a", "/v1/leases")) {
             HttpReply brief = connect(path, orders);
@@ -140,10 +140,10 @@ final class ConnectionReserveTest {
             assertEquals(200, admitted.status());
             assertFalse(admitted.header("Connection").isPresent());
         }
-        assertEquals("orders", holders(root).at("/0/user").asText());
+        assertEquals("orders", holders(root).at("/0/user").asString());
 
         disconnect();
-        await().until(() -> holders(root).findValuesAsText("user").equals(List.of("ann")));
+        await().until(() -> holders(root).findValuesAsString("user").equals(List.of("ann")));
         assertEquals(200, connect("/v1/kv/a", orders, WAITS).status());
     }
 }

@@ -104,7 +104,7 @@ class EtcdProtocolTest {
         assertEquals(200, server.post("/v3/kv/put", "{\"key\":\"/+8=\"}").status());
         for (String key : List.of("/+8=", "/+8", "_-8=", "_-8")) {
             var found = server.post("/v3/kv/range", "{\"key\":\"" + key + "\"}").json();
-            assertEquals("/+8=", found.at("/kvs/0/key").asText(), key);
+            assertEquals("/+8=", found.at("/kvs/0/key").asString(), key);
         }
         for (String key : List.of("a", "YQ=", "Y Q", "YQ==YQ==")) {
             assertEquals(
@@ -120,8 +120,8 @@ class EtcdProtocolTest {
                 "{\"etcdserver\":\"3.6.4\",\"etcdcluster\":\"3.6.0\",\"storage\":\"3.6.0\"}",
                 server.get("/version").body().strip());
         var status = server.post("/v3/maintenance/status", "{}").json();
-        assertEquals("3.6.4", status.get("version").asText());
-        assertEquals("3.6.0", status.get("storageVersion").asText());
+        assertEquals("3.6.4", status.get("version").asString());
+        assertEquals("3.6.0", status.get("storageVersion").asString());
         assertEquals("{}", status.path("downgradeInfo").toString());
         long hashed = put("hashed");
         put("later");

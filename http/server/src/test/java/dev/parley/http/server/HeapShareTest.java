@@ -51,7 +51,7 @@ class HeapShareTest {
         await().until(() -> server.put("/v1/kv/large", "x".repeat(VALUE_BYTES)).status() == 503);
         HttpReply refused = server.put("/v1/kv/large", "x".repeat(VALUE_BYTES));
         assertEquals("queue-full", refused.problem());
-        assertEquals("not-applied", refused.json().get("outcome").asText());
+        assertEquals("not-applied", refused.json().get("outcome").asString());
         assertTrue(refused.header("Retry-After").isPresent());
         assertEquals(201, server.put("/v1/kv/small", "x").status());
         end(clients);

@@ -1,8 +1,5 @@
 package dev.parley.http.server;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -12,6 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** An answer as the client received it. */
 public record HttpReply(int status, List<String> headers, byte[] bytes) {
@@ -81,15 +81,13 @@ public record HttpReply(int status, List<String> headers, byte[] bytes) {
     public JsonNode json() {
         try {
             return JSON.readTree(bytes);
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             throw new AssertionError("not JSON: " + this, malformed);
-        } catch (IOException impossible) {
-            throw new AssertionError(impossible);
         }
     }
 
     public String problem() {
-        return json().path("type").asText().replaceFirst("^urn:parley:problem:", "");
+        return json().path("type").asString().replaceFirst("^urn:parley:problem:", "");
     }
 
     public long revision() {

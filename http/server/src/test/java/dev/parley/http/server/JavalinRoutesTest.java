@@ -142,7 +142,7 @@ class JavalinRoutesTest {
     void aPathReachesItsHandlerAsItWasSent(String sent, String path) {
         HttpReply reply = server.put("/v1/config/" + sent, "1");
 
-        assertEquals(path, reply.json().path("path").asText(), reply::toString);
+        assertEquals(path, reply.json().path("path").asString(), reply::toString);
     }
 
     @ParameterizedTest

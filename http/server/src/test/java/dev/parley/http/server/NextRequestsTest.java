@@ -73,7 +73,7 @@ final class NextRequestsTest {
         HttpReply reply = server.send(method, target, "");
 
         assertEquals(status, reply.status(), reply::toString);
-        String detail = reply.json().required("detail").asText();
+        String detail = reply.json().required("detail").asString();
         assertTrue(detail.contains(advice), detail);
         REQUEST.matcher(detail)
                 .results()
@@ -95,7 +95,7 @@ final class NextRequestsTest {
         assertTrue(advised.find());
         assertEquals(
                 "[a+b&c ä/key]",
-                server.get(advised.group(1)).json().findValuesAsText("key").toString());
+                server.get(advised.group(1)).json().findValuesAsString("key").toString());
     }
 
     @Test
@@ -106,6 +106,6 @@ final class NextRequestsTest {
     }
 
     private static String detailOf(String target) {
-        return server.get(target).json().required("detail").asText();
+        return server.get(target).json().required("detail").asString();
     }
 }

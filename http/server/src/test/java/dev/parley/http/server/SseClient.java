@@ -1,7 +1,5 @@
 package dev.parley.http.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.http.api.openapi.DescribedExchange;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -12,6 +10,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Reads one stream of server-sent events, and only as much as the test asks for. */
 public final class SseClient implements AutoCloseable {

@@ -41,10 +41,10 @@ class UnavailabilityTest {
             HttpReply ready = server.get("/readyz");
             assertEquals(503, ready.status());
             assertFalse(ready.json().get("ready").asBoolean());
-            assertEquals("store", ready.json().at("/missing/0").asText());
+            assertEquals("store", ready.json().at("/missing/0").asString());
             HttpReply write = server.put("/v1/kv/during?timeout=200ms", "x");
             assertEquals(503, write.status(), write::toString);
-            assertEquals("not-applied", write.json().get("outcome").asText());
+            assertEquals("not-applied", write.json().get("outcome").asString());
             assertTrue(write.header("Retry-After").isPresent());
             HttpReply read = server.get("/v1/kv/before?timeout=200ms");
             assertEquals(503, read.status());

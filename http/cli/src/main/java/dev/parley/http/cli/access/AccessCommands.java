@@ -1,7 +1,5 @@
 package dev.parley.http.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -19,6 +17,8 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley access}: how rights are enforced, and who may do what. */
 public final class AccessCommands {
@@ -62,7 +62,7 @@ public final class AccessCommands {
             saveUser(name, roles, binding)
                     .json()
                     .path("warnings")
-                    .forEach(warning -> note("warning: " + warning.asText()));
+                    .forEach(warning -> note("warning: " + warning.asString("")));
         }
 
         /** @param binding the user's issuer and claims; a command that only changes those keeps the user's roles */
@@ -92,7 +92,7 @@ public final class AccessCommands {
             AccessFile.requireNew(out);
             NodeAnswer answer =
                     ask("POST", "/v1/access/tokens", body.toString().getBytes(StandardCharsets.UTF_8), proof());
-            AccessFile.write(out, answer.json().path("token").asText());
+            AccessFile.write(out, answer.json().path("token").asString(""));
             return answer;
         }
 
@@ -109,8 +109,10 @@ public final class AccessCommands {
         @Override
         public void run() {
             NodeAnswer answer = get("/v1/access");
-            String user = answer.json().path("user").asText();
-            print(answer, "mode " + answer.json().path("mode").asText() + (user.isEmpty() ? "" : ", you are " + user));
+            String user = answer.json().path("user").asString("");
+            print(
+                    answer,
+                    "mode " + answer.json().path("mode").asString("") + (user.isEmpty() ? "" : ", you are " + user));
         }
     }
 
@@ -130,7 +132,7 @@ public final class AccessCommands {
                 for (JsonNode user : get("/v1/access/users").json().path("users")) {
                     if (user.path("roles").toString().contains("\"root\"")) {
                         terminal.out()
-                                .println("administrator: " + user.path("name").asText());
+                                .println("administrator: " + user.path("name").asString(""));
                     }
                 }
             }
@@ -149,20 +151,20 @@ public final class AccessCommands {
                 return;
             }
             for (JsonNode made : answer.json().path("without_user")) {
-                String kind = made.path("kind").asText();
+                String kind = made.path("kind").asString("");
                 terminal.out()
-                        .println("The " + kind + " " + made.path("name").asText()
+                        .println("The " + kind + " " + made.path("name").asString("")
                                 + " has no owner. Create it again as a user before you enforce access control.");
             }
         }
 
         private static String line(JsonNode refusal) {
-            String user = refusal.path("user").asText();
+            String user = refusal.path("user").asString("");
             return String.format(
                     "%8d  %-16s %s",
-                    refusal.path("times").asLong(),
+                    refusal.path("times").asLong(0),
                     user.isEmpty() ? "(nobody)" : user,
-                    refusal.path("missing").asText());
+                    refusal.path("missing").asString(""));
         }
     }
 
@@ -195,14 +197,14 @@ public final class AccessCommands {
             JsonNode said = answer.json();
             StringBuilder roles = new StringBuilder();
             said.path("roles")
-                    .forEach(role -> roles.append(roles.isEmpty() ? "" : ", ").append(role.asText()));
+                    .forEach(role -> roles.append(roles.isEmpty() ? "" : ", ").append(role.asString("")));
             String through = roles.isEmpty() ? "has no role" : "has the roles " + roles;
-            boolean allowed = said.path("allowed").asBoolean();
+            boolean allowed = said.path("allowed").asBoolean(false);
             print(
                     answer,
                     allowed
                             ? "yes: " + user + " " + through
-                            : "no: " + user + " lacks " + said.path("missing").asText() + "; the user " + through);
+                            : "no: " + user + " lacks " + said.path("missing").asString("") + "; the user " + through);
             if (!allowed) {
                 throw new CommandFailure(ExitCode.FAILED, user + " may not " + asked);
             }

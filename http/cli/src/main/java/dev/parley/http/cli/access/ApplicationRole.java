@@ -1,6 +1,5 @@
 package dev.parley.http.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Permission;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A role that {@code parley service new} creates. Does no I/O.
@@ -128,12 +128,12 @@ public record ApplicationRole(String name, List<Permission> permissions) {
     public static List<ApplicationRole> allIn(JsonNode listing) {
         return listing.path("roles")
                 .valueStream()
-                .filter(role -> role.path("name").asText().startsWith(PREFIX))
+                .filter(role -> role.path("name").asString("").startsWith(PREFIX))
                 .map(role -> new ApplicationRole(
-                        role.path("name").asText(),
+                        role.path("name").asString(""),
                         role.path("permissions")
                                 .valueStream()
-                                .flatMap(text -> PermissionText.parse(text.asText()).stream())
+                                .flatMap(text -> PermissionText.parse(text.asString("")).stream())
                                 .toList()))
                 .toList();
     }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -18,6 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley user holdings} and {@code parley user release}: what one user holds of the cluster's limits. */
 final class HoldingCommands {
@@ -44,12 +44,13 @@ final class HoldingCommands {
         }
 
         private static boolean isLeases(JsonNode holding) {
-            return holding.path("kind").asText().equals("leases");
+            return holding.path("kind").asString("").equals("leases");
         }
 
         private static String line(JsonNode holding) {
-            return holding.path("kind").asText() + " " + holding.path("count").asLong() + " "
-                    + holding.path("owner").asText();
+            return holding.path("kind").asString("") + " "
+                    + holding.path("count").asLong(0) + " "
+                    + holding.path("owner").asString("");
         }
     }
 
@@ -114,9 +115,9 @@ final class HoldingCommands {
         private void confirm(JsonNode listing) {
             List<JsonNode> ending = listing.path("holdings")
                     .valueStream()
-                    .filter(holding -> kinds.contains(holding.path("kind").asText()))
-                    .filter(holding ->
-                            !isOnlyDeleted || !holding.path("owner").asText().equals(user))
+                    .filter(holding -> kinds.contains(holding.path("kind").asString("")))
+                    .filter(holding -> !isOnlyDeleted
+                            || !holding.path("owner").asString("").equals(user))
                     .toList();
             if (ending.isEmpty()) {
                 return;
@@ -124,21 +125,21 @@ final class HoldingCommands {
             List<String> preview =
                     new ArrayList<>(ending.stream().map(Release::describe).toList());
             boolean endsTokens = ending.stream()
-                    .anyMatch(holding -> holding.path("kind").asText().equals("tokens"));
-            if (endsTokens && get("/v1/access").json().path("user").asText().equals(user)) {
+                    .anyMatch(holding -> holding.path("kind").asString("").equals("tokens"));
+            if (endsTokens && get("/v1/access").json().path("user").asString("").equals(user)) {
                 confirmation.refuseUnattended(terminal, OWN_TOKENS);
                 preview.add("warning: " + OWN_TOKENS);
             }
             long count = ending.stream()
-                    .mapToLong(holding -> holding.path("count").asLong())
+                    .mapToLong(holding -> holding.path("count").asLong(0))
                     .sum();
             confirmation.require(terminal, () -> preview, "End " + count + (count == 1 ? " item?" : " items?"));
         }
 
         private static String describe(JsonNode holding) {
-            String kind = holding.path("kind").asText();
-            return kind + " of " + holding.path("owner").asText() + ": "
-                    + holding.path("count").asLong()
+            String kind = holding.path("kind").asString("");
+            return kind + " of " + holding.path("owner").asString("") + ": "
+                    + holding.path("count").asLong(0)
                     + (kind.equals("leases") ? " (their keys are deleted, and their locks are released)" : "");
         }
 
@@ -147,13 +148,13 @@ final class HoldingCommands {
             long count = 0;
             JsonNode page = delete(first).json();
             while (true) {
-                count += page.path("released").asLong();
-                changed += page.path("changed").asLong();
-                if (!page.path("more").asBoolean()) {
+                count += page.path("released").asLong(0);
+                changed += page.path("changed").asLong(0);
+                if (!page.path("more").asBoolean(false)) {
                     return count;
                 }
                 page = delete(first + "&after="
-                                + Percent.encode(page.path("next").asText()))
+                                + Percent.encode(page.path("next").asString("")))
                         .json();
             }
         }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -25,6 +23,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley issuer}: the OpenID Connect providers whose tokens the cluster trusts. */
 public final class IssuerCommands {
@@ -49,8 +50,8 @@ public final class IssuerCommands {
         if (issuer.has("fetch_error")) {
             terminal.err()
                     .println("warning: the node could not fetch the keys of "
-                            + issuer.path("name").asText() + ". "
-                            + issuer.path("fetch_error").asText());
+                            + issuer.path("name").asString("") + ". "
+                            + issuer.path("fetch_error").asString(""));
         }
     }
 
@@ -180,7 +181,7 @@ public final class IssuerCommands {
         private static JsonNode readKeys(Path file) {
             try {
                 return Endpoint.JSON.readTree(read(file));
-            } catch (IOException malformed) {
+            } catch (JacksonException malformed) {
                 throw new CommandFailure(ExitCode.USAGE, file + " must contain a JSON Web Key Set: {\"keys\":[…]}");
             }
         }
@@ -215,9 +216,9 @@ public final class IssuerCommands {
         private static String line(JsonNode issuer) {
             return String.format(
                     "%-16s %s %s",
-                    issuer.path("name").asText(),
-                    issuer.path("audience").asText(),
-                    issuer.path("url").asText());
+                    issuer.path("name").asString(""),
+                    issuer.path("audience").asString(""),
+                    issuer.path("url").asString(""));
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -14,6 +12,8 @@ import dev.parley.http.message.Percent;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The person carries the issuer's response from the browser to the terminal, so the browser need not be able to reach this machine. */
 @Command(
@@ -38,20 +38,20 @@ public final class LoginCommand extends AskingCommand {
         logins.createDirectory();
 
         JsonNode session = signIn(
-                issuer.path("name").asText(),
-                issuer.path("console_url").asText(nodes.getFirst().toString()));
-        logins.save(nodes, session.path("token").asText());
+                issuer.path("name").asString(""),
+                issuer.path("console_url").asString(nodes.getFirst().toString()));
+        logins.save(nodes, session.path("token").asString(""));
 
-        ObjectNode shown = session.<ObjectNode>deepCopy().retain("id", "user", "roles", "expires_at");
+        ObjectNode shown = ((ObjectNode) session.deepCopy()).retain("id", "user", "roles", "expires_at");
         shown.put("file", logins.file(nodes.getFirst()).toString());
         List<String> roles =
-                session.path("roles").valueStream().map(JsonNode::asText).toList();
+                session.path("roles").valueStream().map(JsonNode::asString).toList();
         print(
                 shown,
                 "signed in as %s until %s; roles: %s"
                         .formatted(
-                                session.path("user").asText(),
-                                session.path("expires_at").asText(),
+                                session.path("user").asString(""),
+                                session.path("expires_at").asString(""),
                                 roles.isEmpty() ? "none" : String.join(", ", roles)));
         warnOfAccessFile(terminal);
     }
@@ -74,11 +74,11 @@ public final class LoginCommand extends AskingCommand {
         }
         List<JsonNode> matching = offered.valueStream()
                 .filter(issuer ->
-                        issuerName.isEmpty() || issuer.path("name").asText().equals(issuerName))
+                        issuerName.isEmpty() || issuer.path("name").asString("").equals(issuerName))
                 .toList();
         if (matching.size() != 1) {
             throw new CommandFailure(
-                    ExitCode.USAGE, "--issuer must be one of " + String.join(", ", offered.findValuesAsText("name")));
+                    ExitCode.USAGE, "--issuer must be one of " + String.join(", ", offered.findValuesAsString("name")));
         }
         return matching.getFirst();
     }
@@ -108,14 +108,14 @@ public final class LoginCommand extends AskingCommand {
                 List.of(
                         "Open this address in a browser on any machine, and sign in:",
                         "",
-                        "  " + begun.path("url").asText(),
+                        "  " + begun.path("url").asString(""),
                         "",
                         "Then paste the code that the browser shows:"));
         return post(
                         "/v1/access/sessions",
                         Endpoint.JSON
                                 .createObjectNode()
-                                .put("attempt", begun.path("attempt").asText())
+                                .put("attempt", begun.path("attempt").asString(""))
                                 .put("response", response))
                 .json();
     }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.JsonNode;
 
 /** Keeps the saved token until the cluster has revoked it, so that a logout that fails can be repeated. */
 @Command(name = "logout", description = "Signs you out by revoking and deleting the token that parley login saved.")

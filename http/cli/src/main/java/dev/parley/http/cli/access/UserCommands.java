@@ -1,7 +1,5 @@
 package dev.parley.http.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.node.DevCommand;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -28,6 +26,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley role}, {@code user}, {@code token}, {@code app} and {@code admin}: those who have rights, and how they prove who they are. */
 public final class UserCommands {
@@ -95,7 +95,7 @@ public final class UserCommands {
         @Override
         public void run() {
             ObjectNode result = Endpoint.JSON.createObjectNode().put("role", name);
-            putRole(name, permissions).json().path("warnings").forEach(warning -> warn(result, warning.asText()));
+            putRole(name, permissions).json().path("warnings").forEach(warning -> warn(result, warning.asString("")));
             print(result, "role " + name);
         }
     }
@@ -129,7 +129,7 @@ public final class UserCommands {
             NodeAnswer answer = saveUser(name, roles, noIssuer ? binding.put("issuer", "") : binding);
             claims.warnOfWildcards(terminal);
             ObjectNode result = Endpoint.JSON.createObjectNode().put("user", name);
-            answer.json().path("warnings").forEach(warning -> warn(result, warning.asText()));
+            answer.json().path("warnings").forEach(warning -> warn(result, warning.asString("")));
             print(result, "user " + name);
         }
     }
@@ -152,14 +152,15 @@ public final class UserCommands {
 
         private String line(JsonNode entry) {
             JsonNode about = entry.path(columns[1]);
-            StringBuilder text = new StringBuilder(about.isTextual() ? about.asText() : "");
-            about.forEach(one -> text.append(text.isEmpty() ? "" : ", ").append(one.asText()));
+            StringBuilder text = new StringBuilder(about.isString() ? about.asString("") : "");
+            about.forEach(one -> text.append(text.isEmpty() ? "" : ", ").append(one.asString("")));
             if (entry.has("issuer")) {
-                text.append(" (").append(entry.path("issuer").asText());
-                entry.path("claims").forEachEntry((claim, value) -> text.append(" " + claim + "=" + value.asText()));
+                text.append(" (").append(entry.path("issuer").asString(""));
+                entry.path("claims")
+                        .forEachEntry((claim, value) -> text.append(" " + claim + "=" + value.asString("")));
                 text.append(')');
             }
-            return String.format("%-16s %s", entry.path("name").asText(), text);
+            return String.format("%-16s %s", entry.path("name").asString(""), text);
         }
     }
 
@@ -186,9 +187,9 @@ public final class UserCommands {
             if (!consequences.isEmpty()) {
                 result.set("consequences", consequences);
             }
-            body.path("warnings").forEach(warning -> warn(result, warning.asText()));
+            body.path("warnings").forEach(warning -> warn(result, warning.asString("")));
             print(result, "removed " + name);
-            consequences.forEach(sentence -> note(sentence.asText()));
+            consequences.forEach(sentence -> note(sentence.asString("")));
         }
     }
 
@@ -232,7 +233,7 @@ public final class UserCommands {
                         ExitCode.USAGE, "--ttl must not be empty; omit it to create a token that never expires");
             }
             NodeAnswer answer = makeToken(user, ttl, out);
-            tell("id", answer.json().path("id").asText(), "token in " + out);
+            tell("id", answer.json().path("id").asString(""), "token in " + out);
         }
     }
 
@@ -291,7 +292,7 @@ public final class UserCommands {
 
         private NodeAnswer revoke(String url, ObjectNode result) {
             NodeAnswer answer = ask("DELETE", url, new byte[0], WITH_BODY);
-            SharedJson.read(answer.body()).path("warnings").forEach(warning -> warn(result, warning.asText()));
+            SharedJson.read(answer.body()).path("warnings").forEach(warning -> warn(result, warning.asString("")));
             return answer;
         }
     }
@@ -311,10 +312,10 @@ public final class UserCommands {
             }
             NodeAnswer answer = ask("POST", "/v1/access/tokens", "{}".getBytes(StandardCharsets.UTF_8), with(former));
             Path next = file.resolveSibling(file.getFileName() + ".new");
-            AccessFile.write(next, answer.json().path("token").asText());
+            AccessFile.write(next, answer.json().path("token").asString(""));
             AccessFile.replace(file, next);
             ask("DELETE", "/v1/access/tokens/" + AccessFile.idOf(former), new byte[0], AccessFile.headers(file));
-            tell("id", answer.json().path("id").asText(), "new token in " + file);
+            tell("id", answer.json().path("id").asString(""), "new token in " + file);
         }
 
         private static Map<String, String> with(Map<String, String> proof) {

@@ -1,8 +1,5 @@
 package dev.parley.http.cli.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.access.ApplicationRole;
 import dev.parley.http.cli.access.RestartSemaphore;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -26,6 +23,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Decides how users and roles change when an application is renamed or deleted. Does no I/O. Steps that have already been taken are left
@@ -42,22 +42,22 @@ final class AppAccess {
         this.application = application;
         roleList.path("roles")
                 .forEach(role -> roles.put(
-                        role.path("name").asText(),
+                        role.path("name").asString(""),
                         role.path("permissions")
                                 .valueStream()
                                 .map(AppAccess::permission)
                                 .toList()));
         userList.path("users")
                 .forEach(user -> users.put(
-                        user.path("name").asText(),
-                        user.path("roles").valueStream().map(JsonNode::asText).toList()));
+                        user.path("name").asString(""),
+                        user.path("roles").valueStream().map(JsonNode::asString).toList()));
         ApplicationRole.allIn(roleList).stream()
                 .filter(role -> role.application().equals(Optional.of(application)))
                 .forEach(role -> ownRoles.put(role.name(), role));
     }
 
     private static Permission permission(JsonNode text) {
-        return PermissionText.parse(text.asText())
+        return PermissionText.parse(text.asString(""))
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.FAILED,
                         "this version of parley does not know the permission " + text + "; upgrade it"));

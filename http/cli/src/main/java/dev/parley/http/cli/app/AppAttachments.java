@@ -1,7 +1,5 @@
 package dev.parley.http.cli.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.parley.http.cli.config.files.JsonValues;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What refers to an application besides its entries, and the steps that copy or remove it. Does no I/O.
@@ -37,7 +37,7 @@ record AppAttachments(
     }
 
     private static JsonNode policy(JsonNode protection) {
-        return protection.<ObjectNode>deepCopy().remove(METADATA_FIELDS);
+        return ((ObjectNode) protection.deepCopy()).remove(METADATA_FIELDS);
     }
 
     private Map<String, JsonNode> missingCopies(Map<String, JsonNode> byPrefix, String newName) {

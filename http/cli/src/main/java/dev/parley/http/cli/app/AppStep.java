@@ -1,8 +1,8 @@
 package dev.parley.http.cli.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.config.files.PrefixSchemas;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One request outside of the release with which an application is renamed or deleted.

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -9,6 +8,7 @@ import dev.parley.http.cli.shared.output.Listing;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley service list}. */
 @Command(
@@ -27,11 +27,11 @@ final class ListServicesCommand extends AskingCommand {
         List<JsonNode> services = answer.json()
                 .path("applications")
                 .valueStream()
-                .filter(listed -> !listed.path("name").asText().equals(LayerNames.SHARED))
+                .filter(listed -> !listed.path("name").asString("").equals(LayerNames.SHARED))
                 .map(ListServicesCommand::row)
                 .toList();
         print(services, Listing.table(ListServicesCommand::line, "service", "environments"));
-        if (answer.json().path("filtered").asBoolean()) {
+        if (answer.json().path("filtered").asBoolean(false)) {
             note("showing only the services and environments that you may read");
         } else if (services.isEmpty()) {
             report("no service has a configuration yet; to load one from files, see: parley config apply --help");
@@ -41,16 +41,18 @@ final class ListServicesCommand extends AskingCommand {
     private static JsonNode row(JsonNode listed) {
         String environments = listed.path("profiles")
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .filter(environment -> !environment.equals(LayerNames.BASE))
                 .collect(Collectors.joining(","));
         return Endpoint.JSON
                 .createObjectNode()
-                .put("service", listed.path("name").asText())
+                .put("service", listed.path("name").asString(""))
                 .put("environments", environments);
     }
 
     private static String line(JsonNode row) {
-        return (row.path("service").asText() + "  " + row.path("environments").asText()).strip();
+        return (row.path("service").asString("") + "  "
+                        + row.path("environments").asString(""))
+                .strip();
     }
 }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.access.AccessCommands;
 import dev.parley.http.cli.access.ApplicationRole;
@@ -21,6 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley service new}: a role, a user and a token for an application. */
 @Command(
@@ -78,7 +78,7 @@ public final class NewAppCommand extends AccessCommands.Asking {
                         .println("the role " + other.name() + " no longer grants access to the resources of " + name);
             }
         }
-        putGrantable(role).json().path("warnings").forEach(warning -> note("warning: " + warning.asText()));
+        putGrantable(role).json().path("warnings").forEach(warning -> note("warning: " + warning.asString("")));
         SharedNames.warnings(name, role.name(), role.permissions()).forEach(this::warn);
         putUser(role.user(), List.of(role.name()), binding);
         claims.warnOfWildcards(terminal);
@@ -148,7 +148,7 @@ public final class NewAppCommand extends AccessCommands.Asking {
         }
         JsonNode roles =
                 readIfAllowed("/v1/access/users/" + Percent.encode(role.user())).path("roles");
-        if (!roles.isEmpty() && roles.valueStream().map(JsonNode::asText).noneMatch(role.name()::equals)) {
+        if (!roles.isEmpty() && roles.valueStream().map(JsonNode::asString).noneMatch(role.name()::equals)) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "the user " + role.user()

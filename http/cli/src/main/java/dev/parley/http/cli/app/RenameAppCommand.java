@@ -1,6 +1,5 @@
 package dev.parley.http.cli.app;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.config.release.HistoryCursor;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -11,6 +10,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley service rename}. */
 @Command(
@@ -110,8 +110,8 @@ final class RenameAppCommand extends WholeAppCommand {
                 .valueStream()
                 .filter(user -> user.has("subject"))
                 .filter(user -> changed.contains(
-                        users + "/" + Percent.encodeName(user.path("name").asText())))
-                .map(user -> user.path("issuer").asText())
+                        users + "/" + Percent.encodeName(user.path("name").asString(""))))
+                .map(user -> user.path("issuer").asString(""))
                 .distinct()
                 .forEach(issuer -> warn("people who sign in through " + issuer + " lose the roles of " + newName
                         + " at their next sign-in; map their groups to those roles with parley issuer put"));

@@ -1,8 +1,5 @@
 package dev.parley.http.cli.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.config.release.ChangePlan;
@@ -19,6 +16,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What renaming and deleting an application share. The entries change in one release, and nothing else is removed until that release has
@@ -61,7 +61,7 @@ abstract class WholeAppCommand extends PlannedCommand {
             JsonNode page = get("/v1/config-instances/" + application + "?limit=1000" + after)
                     .json();
             for (JsonNode instance : page.path("items")) {
-                if (!instance.path("state").asText().equals("gone")) {
+                if (!instance.path("state").asString("").equals("gone")) {
                     return Optional.of(application + " still has connected instances, such as "
                             + Fields.cell(instance.path("client")));
                 }
@@ -70,10 +70,10 @@ abstract class WholeAppCommand extends PlannedCommand {
                 return Optional.of(application + " may have instances on nodes that did not respond ("
                         + Fields.cell(page.path("unreachable")) + ")");
             }
-            if (!page.path("more").asBoolean()) {
+            if (!page.path("more").asBoolean(false)) {
                 return Optional.empty();
             }
-            after = "&after=" + Percent.encode(page.path("next").asText());
+            after = "&after=" + Percent.encode(page.path("next").asString(""));
         }
     }
 
@@ -84,7 +84,7 @@ abstract class WholeAppCommand extends PlannedCommand {
                 .path("items")
                 .valueStream()
                 .filter(item -> item.has("prefix"))
-                .forEach(item -> protections.put(item.path("prefix").asText(), item));
+                .forEach(item -> protections.put(item.path("prefix").asString(""), item));
         return new AppAttachments(application, PrefixSchemas.read(this, prefix -> true), protections, readAccess());
     }
 
@@ -105,9 +105,9 @@ abstract class WholeAppCommand extends PlannedCommand {
         readUnlessForbidden("/v1/hooks")
                 .path("hooks")
                 .valueStream()
-                .filter(hook -> (hook.path("prefix").asText() + "/").startsWith(application + "/"))
-                .forEach(hook -> warn("the hook " + hook.path("id").asText() + " still watches "
-                        + hook.path("prefix").asText() + "; update or delete it with parley hook"));
+                .filter(hook -> (hook.path("prefix").asString("") + "/").startsWith(application + "/"))
+                .forEach(hook -> warn("the hook " + hook.path("id").asString("") + " still watches "
+                        + hook.path("prefix").asString("") + "; update or delete it with parley hook"));
     }
 
     private JsonNode readUnlessForbidden(String url) {

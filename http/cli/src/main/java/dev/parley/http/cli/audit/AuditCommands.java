@@ -1,7 +1,5 @@
 package dev.parley.http.cli.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.audit.AuditCheck;
 import dev.parley.http.audit.AuditCheck.Result;
 import dev.parley.http.audit.AuditCheck.Told;
@@ -38,6 +36,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley audit}: reads and checks the audit logs of nodes. */
 public final class AuditCommands {
@@ -117,23 +117,23 @@ public final class AuditCommands {
 
         private boolean isWanted(JsonNode line) {
             return line.has("status")
-                    && (user.isEmpty() || user.equals(line.path("user").asText()));
+                    && (user.isEmpty() || user.equals(line.path("user").asString("")));
         }
 
         /** Scripts rely on these fields, so the sentence is left out. */
         private static String line(JsonNode line) {
-            String by = line.path("user").asText();
+            String by = line.path("user").asString("");
             List<String> objects = new ArrayList<>();
-            line.path("objects").forEach(object -> objects.add(object.asText()));
+            line.path("objects").forEach(object -> objects.add(object.asString("")));
             return AuditText.oneLine(String.join(
                             " ",
-                            line.path("time").asText(),
-                            line.path("node").asText(),
+                            line.path("time").asString(""),
+                            line.path("node").asString(""),
                             by.isEmpty() ? "-" : by,
-                            line.path("address").asText(),
-                            line.path("status").asText(),
-                            line.path("method").asText(),
-                            line.path("route").asText(),
+                            line.path("address").asString(""),
+                            line.path("status").asString(""),
+                            line.path("method").asString(""),
+                            line.path("route").asString(""),
                             String.join(", ", objects))
                     + (line.has("comment") ? " " + line.path("comment") : ""));
         }
@@ -182,14 +182,14 @@ public final class AuditCommands {
             JsonNode page = get(path).json();
             while (true) {
                 for (JsonNode item : page.path("items")) {
-                    AuditRoot.in(item.path("value").asText())
+                    AuditRoot.in(item.path("value").asString(""))
                             .ifPresent(root -> visitor.accept(
-                                    new Told(root, item.path("at").asText())));
+                                    new Told(root, item.path("at").asString(""))));
                 }
-                if (!page.path("more").asBoolean()) {
+                if (!page.path("more").asBoolean(false)) {
                     return;
                 }
-                page = get(path + "&after=" + page.path("next").asLong()).json();
+                page = get(path + "&after=" + page.path("next").asLong(0)).json();
             }
         }
 

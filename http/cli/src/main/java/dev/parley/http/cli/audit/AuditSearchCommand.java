@@ -1,6 +1,5 @@
 package dev.parley.http.cli.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.audit.AuditText;
 import dev.parley.http.audit.LegacySentences;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -20,6 +19,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley audit search}: merges the newest matching entries of all members' audit logs. */
 @Command(
@@ -70,10 +70,10 @@ final class AuditSearchCommand extends AskingCommand {
         List<JsonNode> entries = new ArrayList<>();
         for (JsonNode member :
                 get("/v1/members?all=true&consistency=stale").json().path("members")) {
-            entries.addAll(search(member.path("id").asText(), start).reversed());
+            entries.addAll(search(member.path("id").asString(""), start).reversed());
         }
         removeCopies(entries);
-        entries.sort(Comparator.comparing(entry -> entry.path("time").asText()));
+        entries.sort(Comparator.comparing(entry -> entry.path("time").asString("")));
         // The limit drops possible matches first, so that they never displace a certain match.
         Set<JsonNode> leftOut = entries.stream()
                 .sorted(Comparator.comparing((JsonNode entry) -> !entry.has(POSSIBLE)))
@@ -137,9 +137,9 @@ final class AuditSearchCommand extends AskingCommand {
                 page = page(
                         page == null
                                 ? path
-                                : path + "&before=" + page.path("next").asText());
+                                : path + "&before=" + page.path("next").asString(""));
                 for (JsonNode entry : page.path("entries")) {
-                    if (Instant.parse(entry.path("time").asText()).isBefore(start)) {
+                    if (Instant.parse(entry.path("time").asString("")).isBefore(start)) {
                         isPastStart |= !entry.has("event"); // a node that has fallen behind records an event late
                     } else if (!entry.has(POSSIBLE)) {
                         found.add(LegacySentences.complete(entry));
@@ -148,8 +148,8 @@ final class AuditSearchCommand extends AskingCommand {
                         possible++;
                     }
                 }
-                damaged += page.path("damaged").asLong();
-            } while (page.path("more").asBoolean() && found.size() - possible <= limit && !isPastStart);
+                damaged += page.path("damaged").asLong(0);
+            } while (page.path("more").asBoolean(false) && found.size() - possible <= limit && !isPastStart);
         } catch (CommandFailure failure) {
             if (failure.status() == 401 || failure.status() == 403) {
                 throw failure;
@@ -168,13 +168,14 @@ final class AuditSearchCommand extends AskingCommand {
 
     /** An entry as people read it. */
     static String line(JsonNode entry) {
-        String start = entry.path("time").asText() + " " + entry.path("node").asText() + " ";
+        String start =
+                entry.path("time").asString("") + " " + entry.path("node").asString("") + " ";
         if (entry.has("dropped")) {
             return AuditText.oneLine(start + "- Requests that the node could not record: " + entry.path("dropped"));
         }
-        String user = entry.path("user").asText();
+        String user = entry.path("user").asString("");
         return AuditText.oneLine(start + (user.isEmpty() ? "-" : user) + " "
-                + entry.path("sentence").asText()
+                + entry.path("sentence").asString("")
                 + (entry.has("repeats") ? " (" + entry.path("repeats") + " times)" : "")
                 + (entry.has("comment") ? " " + entry.path("comment") : "")
                 + (entry.has(POSSIBLE) ? " (possible match)" : ""));

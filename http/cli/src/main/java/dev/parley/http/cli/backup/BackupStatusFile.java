@@ -1,6 +1,5 @@
 package dev.parley.http.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.store.backup.continuous.BackupCatalog;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code status.json}, from which monitoring learns how much a restore would lose. It describes only what can be restored. */
 final class BackupStatusFile {

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -26,6 +26,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley extract}: prints a part of a backup, so that the part can be loaded into a running cluster. */
 @Command(
@@ -113,7 +115,10 @@ public final class ExtractCommand extends PrintingCommand {
         if (isConfig) {
             ObjectNode tree = extract.configuration(warnings);
             requireFound(!tree.isEmpty(), "configuration", extract);
-            terminal.printDocument(form.isJson() ? tree.toString() : tree.toPrettyString());
+            // A long path nests deeper than JsonNode.toString allows.
+            ObjectWriter writer =
+                    form.isJson() ? SharedJson.JSON.writer() : SharedJson.JSON.writerWithDefaultPrettyPrinter();
+            terminal.printDocument(writer.writeValueAsString(tree));
         } else {
             long lines = extract.writeKeys(
                     chunk -> terminal.printDocument(new String(chunk, StandardCharsets.UTF_8)), warnings);

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -16,6 +15,7 @@ import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley recover --new-log}: what an operator decides when the cluster has lost its majority or its log. */
 @Command(

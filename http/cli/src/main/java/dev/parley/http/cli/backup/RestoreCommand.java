@@ -1,6 +1,5 @@
 package dev.parley.http.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.output.ProgressLine;
@@ -29,6 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley restore}: a backup becomes the data of the first node of a new cluster. */
 @Command(

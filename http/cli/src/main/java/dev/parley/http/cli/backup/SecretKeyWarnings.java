@@ -1,6 +1,5 @@
 package dev.parley.http.cli.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.StoredCredential;
 import dev.parley.coordination.secret.StoredSecret;
 import dev.parley.http.cli.doctor.Diagnosis;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Tells the operator which keys the secrets of a backup need, because no backup contains those keys. */
 public final class SecretKeyWarnings {
@@ -31,7 +31,7 @@ public final class SecretKeyWarnings {
             return List.of(); // A backup must not fail for want of a warning.
         }
         List<String> keys =
-                health.at("/secrets/keys").valueStream().map(JsonNode::asText).toList();
+                health.at("/secrets/keys").valueStream().map(JsonNode::asString).toList();
         return Stream.concat(
                         needing(keys, "keep a copy of the key file").stream(),
                         SecretsCheck.ofNode("the node", health).map(Diagnosis::what).stream())

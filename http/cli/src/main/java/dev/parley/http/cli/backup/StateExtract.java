@@ -1,7 +1,5 @@
 package dev.parley.http.cli.backup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import dev.parley.http.api.kv.BulkLine;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -20,6 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * The keys or the configuration below a prefix at one revision, in the forms that {@code kv load} and {@code config apply} read.

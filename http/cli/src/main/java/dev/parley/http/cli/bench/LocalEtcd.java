@@ -1,6 +1,5 @@
 package dev.parley.http.cli.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -21,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** An etcd cluster on this machine, to compare with. */
 public final class LocalEtcd implements AutoCloseable {
@@ -138,7 +138,7 @@ public final class LocalEtcd implements AutoCloseable {
     }
 
     String version() {
-        return status(address()).path("version").asText();
+        return status(address()).path("version").asString("");
     }
 
     private static JsonNode status(InetSocketAddress member) {

@@ -2,7 +2,6 @@ package dev.parley.http.cli.cert;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.TlsMode;
@@ -27,6 +26,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * TLS and enforced rights for nodes on this machine, by the flag {@code --secure}. The certificates and the token of an administrator are
@@ -87,11 +88,11 @@ public final class SecureNodes {
                 send(client, proof, "PUT", url + "/v1/access/users/" + ADMINISTRATOR, "{\"roles\":[\"root\"]}");
                 String made =
                         send(client, proof, "POST", url + "/v1/access/tokens", "{\"user\":\"" + ADMINISTRATOR + "\"}");
-                String token = new ObjectMapper().readTree(made).path("token").asText();
+                String token = JsonMapper.shared().readTree(made).path("token").asString("");
                 NodeIdentity.replace(access, "Authorization: Bearer " + token + "\n");
             }
             send(client, proof, "PUT", url + "/v1/access", "{\"mode\":\"enforce\"}");
-        } catch (IOException | UncheckedIOException | GeneralSecurityException failure) {
+        } catch (IOException | UncheckedIOException | JacksonException | GeneralSecurityException failure) {
             throw new CertFailure("cannot enforce access control: " + failure);
         }
     }

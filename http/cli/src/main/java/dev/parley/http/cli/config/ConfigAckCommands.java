@@ -1,7 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
@@ -11,6 +9,8 @@ import dev.parley.http.message.Percent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config acks} and {@code ack}: who runs which revision of the configuration. */
 final class ConfigAckCommands {
@@ -40,21 +40,21 @@ final class ConfigAckCommands {
             while (true) {
                 JsonNode page = get(path + after).json();
                 print(page.path("items"), acks);
-                if (!page.path("more").asBoolean()) {
+                if (!page.path("more").asBoolean(false)) {
                     return;
                 }
-                after = "&after=" + Percent.encode(page.path("next").asText());
+                after = "&after=" + Percent.encode(page.path("next").asString(""));
             }
         }
 
         private static String line(JsonNode item) {
             String where = item.has("path")
-                    ? item.path("path").asText()
-                    : item.path("prefix").asText() + "*";
-            String reason = item.path("reason").asText();
-            return item.path("client").asText() + "  " + where + "  " + item.path("revision") + "  "
-                    + item.path("status").asText() + (reason.isEmpty() ? "" : ": " + reason) + "  "
-                    + item.path("at").asText();
+                    ? item.path("path").asString("")
+                    : item.path("prefix").asString("") + "*";
+            String reason = item.path("reason").asString("");
+            return item.path("client").asString("") + "  " + where + "  " + item.path("revision") + "  "
+                    + item.path("status").asString("") + (reason.isEmpty() ? "" : ": " + reason) + "  "
+                    + item.path("at").asString("");
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -24,6 +22,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config delete}: deletes one entry, or all entries with a prefix in one release. */
 @Command(
@@ -137,7 +137,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
 
     /** Shows the warnings of the node's plan, and asks a user at a terminal before a prefix, a whole layer or a secret is deleted. */
     private void confirm(ObjectNode release) {
-        List<String> paths = release.path("changes").findValuesAsText("path");
+        List<String> paths = release.path("changes").findValuesAsString("path");
         boolean touchesLayer = paths.stream()
                 .anyMatch(entry -> !entry.endsWith("/") && LayerPath.of(entry).isPresent());
         if (touchesLayer || change.strict().isGiven()) {

@@ -1,8 +1,6 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -16,6 +14,9 @@ import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config diff}: compares two revisions, two prefixes, or two profiles of an application. */
 @Command(
@@ -91,9 +92,9 @@ public final class ConfigDiffCommand extends AskingCommand {
 
     private static ArrayNode compare(JsonNode before, JsonNode after) {
         Set<String> names = new TreeSet<>();
-        before.fieldNames().forEachRemaining(names::add);
-        after.fieldNames().forEachRemaining(names::add);
-        names.removeIf(name -> before.path(name).equals(after.path(name)));
+        before.propertyNames().forEach(names::add);
+        after.propertyNames().forEach(names::add);
+        names.removeIf(name -> JsonEquality.sameIgnoringScale(before.path(name), after.path(name)));
         ArrayNode differences = Endpoint.JSON.createArrayNode();
         for (String name : names) {
             String type = !before.has(name) ? "added" : !after.has(name) ? "removed" : "changed";

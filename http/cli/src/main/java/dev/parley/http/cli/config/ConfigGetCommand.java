@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.ReaderWarnings;
 import dev.parley.http.cli.config.files.OpenedSecrets;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -15,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley config get}: prints one entry, a prefix, or the merged layers of an application. */
 @Command(
@@ -112,7 +112,7 @@ public final class ConfigGetCommand extends AskingCommand {
         } catch (CommandFailure failure) {
             throw failure.type().equals("no-such-path") ? withSpellingHint(failure) : failure;
         }
-        printText(value.isTextual() && !form.isJson() ? value.textValue() : value.toString());
+        printText(value.isString() && !form.isJson() ? value.stringValue(null) : value.toString());
     }
 
     private void require(boolean condition, String otherwise) {

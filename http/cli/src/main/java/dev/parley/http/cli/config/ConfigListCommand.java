@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley config list}: which entries there are. */
 @Command(
@@ -38,7 +38,7 @@ final class ConfigListCommand extends AskingCommand {
                         .createObjectNode()
                         .put("path", entry.getKey())
                         .set("value", entry.getValue())));
-        print(entries, Listing.lines(entry -> entry.path("path").asText(), "path", "value"));
+        print(entries, Listing.lines(entry -> entry.path("path").asString(""), "path", "value"));
         if (entries.isEmpty()) {
             report(NothingFound.ENTRY.ofPrefix(prefix));
         }

@@ -21,6 +21,6 @@ public final class ConfigSealCommand extends AskingCommand {
     @Override
     public void run() {
         NodeAnswer answer = Sealing.seal(this, terminal, layer.endsWith("/") ? layer : layer + "/");
-        print(answer, answer.json().path("sealed").asText());
+        print(answer, answer.json().path("sealed").asString(""));
     }
 }

@@ -1,8 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -29,6 +26,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config secrets}: shows which secrets need which key, and moves them to the current key. */
 @Command(
@@ -118,8 +118,8 @@ public final class ConfigSecretsCommand extends AskingCommand {
                     .put("staged", false)
                     .put(
                             "path",
-                            credential.path("kind").asText() + ":"
-                                    + credential.path("name").asText())
+                            credential.path("kind").asString("") + ":"
+                                    + credential.path("name").asString(""))
                     .put("state", credential.path("keys").isEmpty() ? "plain" : state(credential, currentKey));
         }
         return list;
@@ -132,10 +132,10 @@ public final class ConfigSecretsCommand extends AskingCommand {
 
     /** Names the undecided change that holds the secret; empty for a stored secret. */
     private static Optional<String> pendingChange(JsonNode secret) {
-        return switch (secret.path("kind").asText()) {
+        return switch (secret.path("kind").asString("")) {
             case "review" ->
                 Optional.of(
-                        secret.has("review") ? "review " + secret.path("review").asText() : "a review");
+                        secret.has("review") ? "review " + secret.path("review").asString("") : "a review");
             case "proposal" -> Optional.of("a proposal");
             default -> Optional.empty();
         };
@@ -143,12 +143,12 @@ public final class ConfigSecretsCommand extends AskingCommand {
 
     /** Resealing would change what the approvers have seen, so the change has to be decided first. */
     private static String pendingFailure(JsonNode secret) {
-        String remedy = secret.path("kind").asText().equals("proposal")
+        String remedy = secret.path("kind").asString("").equals("proposal")
                 ? "reseal again once the nodes have voted"
                 : secret.has("problem")
                         ? "reject it and request a new one, or put the key back"
                         : "approve it and reseal again, or reject it";
-        return secret.path("path").asText() + ": " + pendingChange(secret).orElse("a change")
+        return secret.path("path").asString("") + ": " + pendingChange(secret).orElse("a change")
                 + " still needs another key than the current one; " + remedy;
     }
 
@@ -166,15 +166,16 @@ public final class ConfigSecretsCommand extends AskingCommand {
         JsonNode list = secrets();
         List<String> failures = new ArrayList<>(hiddenCredentials(list).stream().toList());
         for (JsonNode credential : outdated(list.path("credentials"))) {
-            String collection = credential.path("kind").asText().equals("hook") ? "/v1/hooks/" : "/v1/access/issuers/";
+            String collection =
+                    credential.path("kind").asString("").equals("hook") ? "/v1/hooks/" : "/v1/access/issuers/";
             try {
                 ask(
                         "POST",
-                        collection + Percent.encodeName(credential.path("name").asText()) + ":reseal",
+                        collection + Percent.encodeName(credential.path("name").asString("")) + ":reseal",
                         new byte[0],
                         Map.of("Parley-Comment", Percent.encode(comment)));
             } catch (CommandFailure failure) {
-                String line = credential.path("path").asText() + ": " + failure.getMessage();
+                String line = credential.path("path").asString("") + ": " + failure.getMessage();
                 if (credential.path("keys").isEmpty()) {
                     note("still stored as plain text: " + line);
                 } else {
@@ -186,11 +187,11 @@ public final class ConfigSecretsCommand extends AskingCommand {
     }
 
     private static String line(JsonNode secret) {
-        String keys = secret.path("keys").valueStream().map(JsonNode::asText).collect(Collectors.joining(","));
-        return secret.path("path").asText() + "  " + keys + "  "
-                + secret.path("state").asText() + (secret.path("staged").asBoolean() ? "  in a roll-out" : "")
+        String keys = secret.path("keys").valueStream().map(JsonNode::asString).collect(Collectors.joining(","));
+        return secret.path("path").asString("") + "  " + keys + "  "
+                + secret.path("state").asString("") + (secret.path("staged").asBoolean(false) ? "  in a roll-out" : "")
                 + pendingChange(secret).map(change -> "  in " + change).orElse("")
-                + (secret.has("problem") ? "  " + secret.path("problem").asText() : "");
+                + (secret.has("problem") ? "  " + secret.path("problem").asString("") : "");
     }
 
     /** Each entry is a change of its own, so an interrupted run can simply be repeated. Returns a line for each entry that failed. */
@@ -203,7 +204,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
             } catch (CommandFailure failure) {
                 boolean concernsEntry =
                         failure.exitCode() == ExitCode.FAILED || failure.type().equals("key-missing");
-                String line = secret.path("path").asText() + ": " + failure.getMessage();
+                String line = secret.path("path").asString("") + ": " + failure.getMessage();
                 if (!concernsEntry) {
                     throw failure.withMessage("resealing stopped at " + line);
                 }
@@ -232,7 +233,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
         ArrayNode changes = release.putArray("changes");
         Set<String> layers = new TreeSet<>();
         for (JsonNode secret : outdated(secrets().path("items"))) {
-            String path = secret.path("path").asText();
+            String path = secret.path("path").asString("");
             try {
                 resealed(secret).ifPresent(value -> changes.add(ChangeOptions.entry(path, value.unsafeArray())));
             } catch (CommandFailure failure) {
@@ -252,18 +253,18 @@ public final class ConfigSecretsCommand extends AskingCommand {
     /** Oldest first, so that resealing one entry after another keeps the order of their changes. */
     private static List<JsonNode> outdated(JsonNode secrets) {
         return secrets.valueStream()
-                .filter(secret -> !secret.path("state").asText().equals("current"))
+                .filter(secret -> !secret.path("state").asString("").equals("current"))
                 .sorted(Comparator.comparingLong(
-                        secret -> secret.path("mod_revision").asLong()))
+                        secret -> secret.path("mod_revision").asLong(0)))
                 .toList();
     }
 
     private Optional<Bytes> resealed(JsonNode secret) {
-        if (secret.path("staged").asBoolean()) {
+        if (secret.path("staged").asBoolean(false)) {
             throw new CommandFailure(
                     ExitCode.FAILED, "the value is being rolled out; finish or abort the roll-out first");
         }
-        String path = secret.path("path").asText();
+        String path = secret.path("path").asString("");
         String layer = LayerPath.split(path)
                 .map(LayerPath::layer)
                 .orElseThrow(() -> new CommandFailure(
@@ -286,14 +287,14 @@ public final class ConfigSecretsCommand extends AskingCommand {
         }
         return Optional.of(SealedText.replace(
                 Bytes.utf8(entries.path(entry).toString()),
-                text -> Sealing.reseal(this, layer, text).json().path("sealed").asText()));
+                text -> Sealing.reseal(this, layer, text).json().path("sealed").asString("")));
     }
 
     private void store(JsonNode secret, Bytes value) {
         Map<String, String> headers = new HashMap<>(JSON);
         headers.put("If-Match", "\"" + secret.path("mod_revision") + "\"");
         change.send(
-                "/v1/config/" + Percent.encode(secret.path("path").asText()) + UNANIMOUS + "&comment="
+                "/v1/config/" + Percent.encode(secret.path("path").asString("")) + UNANIMOUS + "&comment="
                         + Percent.encode(comment),
                 url -> ask("PUT", url, value.unsafeArray(), headers));
     }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -18,6 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config set}: proposes the value of one entry. */
 @Command(
@@ -160,7 +160,7 @@ public final class ConfigSetCommand extends AskingCommand {
             }
             NodeAnswer sealing = Sealing.seal(
                     this, terminal, LayerPath.split(path).map(LayerPath::layer).orElse(""));
-            return EntryChange.quoted(sealing.json().path("sealed").asText());
+            return EntryChange.quoted(sealing.json().path("sealed").asString(""));
         }
         return isString ? TypedText.asJson(this, 1, json) : TypedText.json(this, 1, json);
     }

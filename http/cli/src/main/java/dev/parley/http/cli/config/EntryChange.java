@@ -1,9 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -18,6 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** A new value for one path, as {@code set} and {@code rollout start} take it, together with the node's plan for storing it. */
 final class EntryChange {
@@ -139,8 +139,7 @@ final class EntryChange {
     ObjectNode asResponseForEntry(JsonNode response) {
         ObjectNode result = Endpoint.JSON.createObjectNode().put("path", path).set("value", json);
         result.setAll((ObjectNode) response);
-        return plan.map(planned ->
-                        result.<ObjectNode>set("warnings", planned.json().path("warnings")))
+        return plan.map(planned -> result.set("warnings", planned.json().path("warnings")))
                 .orElse(result);
     }
 
@@ -157,6 +156,6 @@ final class EntryChange {
     }
 
     static byte[] quoted(String text) {
-        return TextNode.valueOf(text).toString().getBytes(StandardCharsets.UTF_8);
+        return StringNode.valueOf(text).toString().getBytes(StandardCharsets.UTF_8);
     }
 }

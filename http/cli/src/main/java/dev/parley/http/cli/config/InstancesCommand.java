@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.output.Listing;
@@ -16,6 +15,7 @@ import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley config instances}. */
 @Command(
@@ -78,7 +78,7 @@ public final class InstancesCommand extends AskingCommand {
 
     private boolean hasState(String state) {
         return instances.values().stream()
-                .anyMatch(instance -> instance.path("state").asText().equals(state));
+                .anyMatch(instance -> instance.path("state").asString("").equals(state));
     }
 
     private List<String> readableProfiles() {
@@ -86,9 +86,9 @@ public final class InstancesCommand extends AskingCommand {
                 .json()
                 .path("applications")
                 .valueStream()
-                .filter(listed -> listed.path("name").asText().equals(application))
+                .filter(listed -> listed.path("name").asString("").equals(application))
                 .flatMap(listed -> listed.path("profiles").valueStream())
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .filter(profile -> !profile.equals(LayerNames.BASE))
                 .toList();
     }
@@ -101,25 +101,25 @@ public final class InstancesCommand extends AskingCommand {
             page.path("items")
                     .forEach(item -> instances.put(
                             item.path("client") + " " + item.path("labels") + " " + item.path("profiles"), item));
-            page.path("unreachable").forEach(node -> unreachable.add(node.asText()));
-            if (!page.path("more").asBoolean()) {
+            page.path("unreachable").forEach(node -> unreachable.add(node.asString("")));
+            if (!page.path("more").asBoolean(false)) {
                 return;
             }
-            page = get(target + "&after=" + Percent.encode(page.path("next").asText()))
+            page = get(target + "&after=" + Percent.encode(page.path("next").asString("")))
                     .json();
         }
     }
 
     private static String line(JsonNode instance) {
-        String labels = instance.path("labels").asText();
-        String reason = instance.path("reason").asText();
+        String labels = instance.path("labels").asString("");
+        String reason = instance.path("reason").asString("");
         return String.join(
                         "  ",
-                        instance.path("client").asText(),
+                        instance.path("client").asString(""),
                         labels.isEmpty() ? "-" : labels,
-                        instance.path("profiles").asText(),
-                        instance.path("last_seen").asText(),
-                        instance.path("state").asText() + (reason.isEmpty() ? "" : ": " + reason))
+                        instance.path("profiles").asString(""),
+                        instance.path("last_seen").asString(""),
+                        instance.path("state").asString("") + (reason.isEmpty() ? "" : ": " + reason))
                 .replaceAll("\\p{Cc}+", " ");
     }
 }

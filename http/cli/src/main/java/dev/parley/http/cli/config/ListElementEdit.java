@@ -1,9 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.appconfig.Property;
@@ -20,6 +16,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Puts a value such as {@code hosts[1]} or {@code sources[0].password} into the stored list that it belongs to. Stored as an entry of its

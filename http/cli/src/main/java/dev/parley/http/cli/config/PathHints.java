@@ -1,11 +1,11 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.store.data.LayerPath;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Detects a mistyped path by comparing it with the rest of its layer. The console and the plans show the entry {@code db/pool} as

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.files.Obstacle;
 import dev.parley.http.cli.config.protection.ReviewText;
 import dev.parley.http.cli.config.release.ChangePlan;
@@ -24,6 +22,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config review}: changes that wait for the approval of another user. */
 public final class ReviewCommands {
@@ -126,7 +126,7 @@ public final class ReviewCommands {
             boolean hasEffect = !form.isJson()
                     && !review.json().path("changes").isEmpty()
                     && List.of("open", "outdated", "submitted")
-                            .contains(review.json().path("state").asText());
+                            .contains(review.json().path("state").asString(""));
             List<String> effect =
                     hasEffect ? plan(this, id).map(ReviewCommands::effect).orElse(List.of()) : List.of();
             print(review, ReviewText.details(review.json(), effect));

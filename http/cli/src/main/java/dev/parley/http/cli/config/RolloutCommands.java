@@ -1,7 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.protection.ReviewText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -29,6 +27,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config rollout}: changes that reach the clients in stages. */
 final class RolloutCommands {
@@ -63,11 +63,11 @@ final class RolloutCommands {
     /** What a person reads of it at a glance. */
     private static String line(JsonNode rollout, boolean withTime) {
         JsonNode clients = rollout.path("clients");
-        String left = rollout.path("stage_left").asText();
-        String reason = rollout.path("reason").asText();
+        String left = rollout.path("stage_left").asString("");
+        String reason = rollout.path("reason").asString("");
         StringBuilder paths = new StringBuilder();
-        rollout.path("paths").forEach(path -> paths.append(' ').append(path.asText()));
-        return rollout.path("id").asText() + "  " + rollout.path("state").asText() + "  stage "
+        rollout.path("paths").forEach(path -> paths.append(' ').append(path.asString("")));
+        return rollout.path("id").asString("") + "  " + rollout.path("state").asString("") + "  stage "
                 + rollout.path("stage") + "/" + rollout.path("stages").size()
                 + (withTime && !left.isEmpty() ? ", " + left + " left" : "") + "  read " + clients.path("read")
                 + ", applied " + clients.path("applied") + ", rejected " + clients.path("rejected") + ", silent "
@@ -77,8 +77,8 @@ final class RolloutCommands {
 
     /** How to go on, if the roll-out has paused for lack of a canary. */
     private static List<String> advice(JsonNode rollout) {
-        String id = rollout.path("id").asText();
-        return switch (rollout.path("cause").asText()) {
+        String id = rollout.path("id").asString("");
+        return switch (rollout.path("cause").asString("")) {
             case "untried" -> Targets.of(rollout).pauseAdvice(id);
             case "restart" -> List.of("the roll-out resumes by itself when an instance has started with the value");
             case "departures" ->
@@ -90,7 +90,7 @@ final class RolloutCommands {
     }
 
     private static String countIfAny(JsonNode clients, String status) {
-        return clients.path(status).asLong() == 0 ? "" : ", " + status + " " + clients.path(status);
+        return clients.path(status).asLong(0) == 0 ? "" : ", " + status + " " + clients.path(status);
     }
 
     @Command(
@@ -197,14 +197,14 @@ final class RolloutCommands {
             ReviewText.authorization(rollout).ifPresent(words -> lines.add("  " + words));
             if (rollout.has("healthy")) {
                 JsonNode health = rollout.path("health");
-                lines.add("  health query " + rollout.path("healthy").asText() + "  "
-                        + health.path("status").asText()
-                        + (health.has("reason") ? ": " + health.path("reason").asText() : ""));
+                lines.add("  health query " + rollout.path("healthy").asString("") + "  "
+                        + health.path("status").asString("")
+                        + (health.has("reason") ? ": " + health.path("reason").asString("") : ""));
             }
             Targets.of(rollout).lines(!RolloutStates.isUnderWay(state)).forEach(line -> lines.add("  " + line));
             for (JsonNode report : rollout.path("reports")) {
-                lines.add("  " + report.path("client").asText() + "  "
-                        + report.path("status").asText());
+                lines.add("  " + report.path("client").asString("") + "  "
+                        + report.path("status").asString(""));
             }
             lines.addAll(advice(rollout));
             print(answer, lines);

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.EmergencyOption;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -10,6 +9,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The options that decide how a change to the schema of a prefix takes effect: at once, after a review, or as an emergency. */
 final class SchemaChangeOptions {
@@ -34,7 +34,7 @@ final class SchemaChangeOptions {
         ObjectNode body = Endpoint.JSON.createObjectNode();
         body.putArray("schemas").add(edit);
         NodeAnswer review = command.post("/v1/config-reviews", body);
-        String id = review.json().path("id").asText();
+        String id = review.json().path("id").asString("");
         command.print(review, id);
         command.note(
                 "nothing changes until the review is approved; approvers can read it with: parley config review show "

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Splitter;
 import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -15,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config schema}: the JSON Schemas against which changes of the configuration are validated. */
 public final class SchemaCommands {
@@ -71,7 +71,7 @@ public final class SchemaCommands {
                 }
                 NodeAnswer response = change.send(
                         PrefixSchemas.url(prefix) + (force ? "?force=true" : ""), url -> ask("PUT", url, json, JSON));
-                print(response, response.json().path("revision").asText());
+                print(response, response.json().path("revision").asString(""));
                 report("attached the schema to " + prefix);
             } catch (CommandFailure failure) {
                 throw failure.status() == 409
@@ -106,7 +106,7 @@ public final class SchemaCommands {
         public void run() {
             print(
                     get("/v1/config-schemas").json().path("items"),
-                    Listing.lines(schema -> schema.path("prefix").asText(), "prefix", "mod_revision"));
+                    Listing.lines(schema -> schema.path("prefix").asString(""), "prefix", "mod_revision"));
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.Ambiguities;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -19,6 +17,8 @@ import dev.parley.store.data.Bytes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
 
 /** What {@code config seal} and {@code config set --secret} share: reading a secret, and having a node seal it. */
 final class Sealing {
@@ -51,7 +51,7 @@ final class Sealing {
                 : command.post(
                         "/v1/config-seals",
                         Endpoint.JSON.createObjectNode().put("layer", layer).put("value", secret));
-        if (!command.get("/v1/access").json().path("mode").asText().equals("enforce")) {
+        if (!command.get("/v1/access").json().path("mode").asString("").equals("enforce")) {
             terminal.err()
                     .println(
                             "warning: this cluster does not enforce access control, so anyone who can reach it can open the secret");

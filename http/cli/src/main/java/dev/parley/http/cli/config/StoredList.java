@@ -1,8 +1,5 @@
 package dev.parley.http.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -22,6 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the list in which a path names an element, and makes the release for a {@link ListElementEdit}. */
 final class StoredList {

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.access.UserName;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Warns of limits that are nearly used up. The nodes name their limits and the remedies, so this check needs no list of its own. */
 final class CapacityCheck {
@@ -34,8 +34,8 @@ final class CapacityCheck {
             check(isOfNode(usage) ? "node " + ownNode : "the cluster", usage).ifPresent(findings::add);
         }
         for (JsonNode member : get.apply("/v1/health").path("nodes")) {
-            String node = member.path("id").asText();
-            if (!node.equals(ownNode) && member.path("state").asText().equals("ready")) {
+            String node = member.path("id").asString("");
+            if (!node.equals(ownNode) && member.path("state").asString("").equals("ready")) {
                 JsonNode load = get.apply("/v1/members/" + node + "/load");
                 checkTurns(node, load.path("turns")).ifPresent(findings::add);
                 limitsOf(load).stream().filter(CapacityCheck::isOfNode).forEach(usage -> check("node " + node, usage)
@@ -52,36 +52,36 @@ final class CapacityCheck {
     }
 
     private static Optional<Diagnosis> checkTurns(String node, JsonNode turns) {
-        long waitedMillis = turns.path("waited_millis").asLong();
-        long refused = turns.path("refused").asLong();
+        long waitedMillis = turns.path("waited_millis").asLong(0);
+        long refused = turns.path("refused").asLong(0);
         if (waitedMillis < WAITED_MILLIS_MIN && refused == 0) {
             return Optional.empty();
         }
         long percent = 100
-                * turns.path("heaviest_millis").asLong()
-                / Math.max(1, turns.path("worked_millis").asLong());
+                * turns.path("heaviest_millis").asLong(0)
+                / Math.max(1, turns.path("worked_millis").asLong(0));
         return Optional.of(Diagnosis.warning(
                 "long requests on node " + node + " waited " + waitedMillis / 1_000
                         + "s for their turns within the last minute"
                         + (refused == 0 ? "" : " (" + refused + " refused)") + "; the heaviest caller is "
-                        + turns.path("heaviest").asText() + ", with " + percent + "% of the work",
+                        + turns.path("heaviest").asString("") + ", with " + percent + "% of the work",
                 "have that caller read smaller ranges or watch for changes, or give the node more processors"));
     }
 
     private static boolean isOfNode(JsonNode usage) {
-        return usage.path("scope").asText().equals("node");
+        return usage.path("scope").asString("").equals("node");
     }
 
     private static Optional<Diagnosis> check(String subject, JsonNode usage) {
-        String limit = usage.path("limit").asText();
-        long used = usage.path("used").asLong();
-        long max = usage.path("max").asLong();
-        String remedy = usage.path("remedy").asText();
+        String limit = usage.path("limit").asString("");
+        long used = usage.path("used").asLong(0);
+        long max = usage.path("max").asLong(0);
+        String remedy = usage.path("remedy").asString("");
         if (used * 100 >= max * WARNING_PERCENT && isHarmful(usage)) {
             String holders = usage.path("holders")
                     .valueStream()
-                    .map(holder -> holder.path("user").asText() + " holds "
-                            + holder.path("used").asLong())
+                    .map(holder -> holder.path("user").asString("") + " holds "
+                            + holder.path("used").asLong(0))
                     .collect(Collectors.joining(", "));
             return Optional.of(Diagnosis.warning(
                     subject + " uses " + used + " of " + max + " " + limit + (holders.isEmpty() ? "" : "; " + holders),
@@ -95,22 +95,22 @@ final class CapacityCheck {
 
     /** A busy cluster keeps its evicting limits full, so such a limit is worth a warning only if one user holds half of it. */
     private static boolean isHarmful(JsonNode usage) {
-        return switch (usage.path("when_full").asText("refuses")) {
+        return switch (usage.path("when_full").asString("refuses")) {
             case "rotates" -> false;
             case "evicts" ->
-                2 * usage.at("/holders/0/used").asLong() >= usage.path("max").asLong();
+                2 * usage.at("/holders/0/used").asLong(0) >= usage.path("max").asLong(0);
             default -> true;
         };
     }
 
     /** The commands that list and end what the largest holder has, if the node names a kind that can be released. */
     private static Stream<String> releaseSteps(JsonNode usage) {
-        String holder = usage.at("/holders/0/user").asText();
+        String holder = usage.at("/holders/0/user").asString("");
         String user = holder.endsWith(DELETED) ? holder.substring(0, holder.length() - DELETED.length()) : holder;
         if (!usage.has("release") || !UserName.isValid(user)) {
             return Stream.empty();
         }
-        String kind = usage.path("release").asText();
+        String kind = usage.path("release").asString("");
         return Stream.of(
                 "to see what " + user + " holds, run: parley user holdings " + user,
                 "to end those " + kind + ", run: parley user release " + user + " " + kind

@@ -1,10 +1,10 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.storage.DiskShortage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Judges what a node says of itself and of the others. */
 public final class ClusterCheck {
@@ -38,15 +38,15 @@ public final class ClusterCheck {
     }
 
     private void readiness(JsonNode ready, JsonNode status, boolean majorityIsRunning, PeerEvidence evidence) {
-        String node = status.path("node").asText("the node");
+        String node = status.path("node").asString("the node");
         JsonNode disk = ready.has("disk") ? ready.path("disk") : status.path("disk");
-        boolean isLogFull = status.path("log_full").asBoolean();
+        boolean isLogFull = status.path("log_full").asBoolean(false);
         // A stalled disk has its own finding. The advice for a lost quorum would be wrong for it, and could lose
         // writes.
         boolean isStalled = DiskCheck.isStalled(status.path("disk_io"));
         // A node that still copies the chat serves requests, and has a finding of its own.
-        boolean serves = ready.path("ready").asBoolean()
-                || ready.at("/missing/0").asText().equals("chat");
+        boolean serves = ready.path("ready").asBoolean(false)
+                || ready.at("/missing/0").asString("").equals("chat");
         if (!serves && !isStalled) {
             findings.add(ReadinessCheck.explain(node, ready, status, majorityIsRunning, evidence));
         } else if (!isStalled && !isLogFull && !disk.isObject()) {
@@ -62,39 +62,39 @@ public final class ClusterCheck {
             DiskShortage shortage = shortage(disk);
             findings.add(Diagnosis.error(
                     node + " refuses writes: " + mebibytes(disk.path("free_bytes")) + " are free in "
-                            + disk.path("directory").asText() + ", but " + shortage.requirement(),
+                            + disk.path("directory").asString("") + ", but " + shortage.requirement(),
                     shortage.remedy()));
         }
     }
 
     private static DiskShortage shortage(JsonNode disk) {
         var garbage = new DiskShortage.Garbage(
-                disk.path("history_bytes").asLong(),
-                disk.path("compacted_bytes").asLong(),
-                disk.path("needed_bytes").asLong());
+                disk.path("history_bytes").asLong(0),
+                disk.path("compacted_bytes").asLong(0),
+                disk.path("needed_bytes").asLong(0));
         return new DiskShortage(
-                disk.path("directory").asText(),
-                disk.path("free_bytes").asLong(),
-                disk.path("reserve_bytes").asLong(),
-                disk.path("rewrite_bytes").asLong(),
+                disk.path("directory").asString(""),
+                disk.path("free_bytes").asLong(0),
+                disk.path("reserve_bytes").asLong(0),
+                disk.path("rewrite_bytes").asLong(0),
                 disk.has("history_bytes") ? Optional.of(garbage) : Optional.empty());
     }
 
     private void damagedTables(JsonNode status) {
         for (JsonNode directory : status.path("set_aside")) {
-            boolean isDamaged = directory.asText().contains("tables.damaged");
+            boolean isDamaged = directory.asString("").contains("tables.damaged");
             findings.add(Diagnosis.warning(
-                    status.path("node").asText() + " has moved " + (isDamaged ? "damaged" : "its previous")
-                            + " tables to " + directory.asText(),
+                    status.path("node").asString("") + " has moved " + (isDamaged ? "damaged" : "its previous")
+                            + " tables to " + directory.asString(""),
                     (isDamaged ? "check the disk" : "check that none of their data is missing from the cluster")
                             + ", then delete that directory"));
         }
     }
 
     private void storedEnsemble(JsonNode status) {
-        if (status.path("peers_overridden").asBoolean()) {
+        if (status.path("peers_overridden").asBoolean(false)) {
             findings.add(Diagnosis.warning(
-                    status.path("node").asText()
+                    status.path("node").asString("")
                             + " uses the list of voters stored in its data directory, which differs from"
                             + " zookeeper.embedded.peers",
                     "set peers and server-id to match the file identity/ensemble in the node's data"
@@ -103,12 +103,12 @@ public final class ClusterCheck {
     }
 
     private void rights(JsonNode access) {
-        if (access.path("mode").asText().equals("off")) {
+        if (access.path("mode").asString("").equals("off")) {
             findings.add(Diagnosis.warning(
                     "access control is off, so anyone who can reach a node can read and write all data",
                     "see docs/operating/security.md to enable TLS and access control; for local"
                             + " development, you can ignore this"));
-        } else if (access.path("mode").asText().equals("observe")) {
+        } else if (access.path("mode").asString("").equals("observe")) {
             findings.add(Diagnosis.warning(
                     "access control only observes, so anyone who can reach a node can still read and write all data",
                     "give tokens to the clients that parley access report lists on each node, then run parley"
@@ -117,6 +117,6 @@ public final class ClusterCheck {
     }
 
     private static String mebibytes(JsonNode bytes) {
-        return (bytes.asLong() >> 20) + " MiB";
+        return (bytes.asLong(0) >> 20) + " MiB";
     }
 }

@@ -1,10 +1,10 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The responses to {@code GET /v1/diagnosis} of the asked node and of the peers that it reaches. Each may be a problem instead.
@@ -17,11 +17,11 @@ record CollectedDiagnoses(Response own, List<Response> peers) {
     static CollectedDiagnoses collect(Function<String, JsonNode> get, LongSupplier epochMillis) {
         long sent = epochMillis.getAsLong();
         JsonNode body = get.apply("/v1/diagnosis");
-        var own = new Response(body.path("node").asText(), body, sent, epochMillis.getAsLong());
+        var own = new Response(body.path("node").asString(""), body, sent, epochMillis.getAsLong());
         List<Response> peers = new ArrayList<>();
         for (JsonNode peer : body.path("peers")) {
-            if (peer.path("reachable").asBoolean()) {
-                String node = peer.path("id").asText();
+            if (peer.path("reachable").asBoolean(false)) {
+                String node = peer.path("id").asString("");
                 long forwarded = epochMillis.getAsLong();
                 JsonNode response = get.apply("/v1/members/" + node + "/diagnosis");
                 peers.add(new Response(node, response, forwarded, epochMillis.getAsLong()));
@@ -38,7 +38,7 @@ record CollectedDiagnoses(Response own, List<Response> peers) {
     /** Whether the asked node reaches peers that cannot reach it. Such a node hears nothing from them, and takes them for down. */
     boolean isAskedNodeUnreachable() {
         return own.body().path("findings").valueStream().anyMatch(finding -> finding.path("kind")
-                .asText()
+                .asString("")
                 .equals("unreachable"));
     }
 }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeUrl;
@@ -19,6 +17,8 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /** {@code parley doctor}: what is wrong, and how to mend it. */
 @Command(
@@ -90,7 +90,7 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
         }
         JsonNode ready = answer("/readyz");
         var diagnoses = CollectedDiagnoses.collect(this::answer, System::currentTimeMillis);
-        boolean isReady = ready.path("ready").asBoolean();
+        boolean isReady = ready.path("ready").asBoolean(false);
         PeerEvidence evidence =
                 !isReady && endpoints.size() > 1 && endpoints.stream().anyMatch(this::serves)
                         ? PeerEvidence.ANOTHER_NODE_SERVES
@@ -105,10 +105,10 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
         // The harmless causes of an outage come before any advice that replaces a node or can lose data.
         findings.addAll(0, NodeFindingsCheck.of(diagnoses, this::answer));
         findings.addAll(IncidentCheck.of(status, answer("/v1/system"), answer("/v1/events?category=integrity")));
-        findings.addAll(SecretsCheck.of(status.path("node").asText(), this::answer));
+        findings.addAll(SecretsCheck.of(status.path("node").asString(""), this::answer));
         findings.addAll(OutgoingCallCheck.of(
                 answer("/v1/hooks?consistency=stale"), answer("/v1/access/issuers?consistency=stale")));
-        findings.addAll(CapacityCheck.of(status.path("node").asText(), this::answer));
+        findings.addAll(CapacityCheck.of(status.path("node").asString(""), this::answer));
         findings.addAll(ProcessCheck.of(this::answer));
         findings.addAll(ProtectionGapCheck.of(this::answer));
         findings.addAll(RoleOverlapCheck.of(answer("/v1/access/roles?consistency=stale")));
@@ -123,7 +123,7 @@ public final class DoctorCommand extends AskingCommand implements IExitCodeGener
                     .get(terminal, "/readyz")
                     .json()
                     .path("ready")
-                    .asBoolean();
+                    .asBoolean(false);
         } catch (CommandFailure unready) {
             return false;
         }

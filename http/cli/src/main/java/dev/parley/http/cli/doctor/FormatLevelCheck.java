@@ -1,11 +1,11 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Reports an upgrade that is not final. The cluster uses the lowest format level that a member announces. */
 final class FormatLevelCheck {
@@ -19,12 +19,12 @@ final class FormatLevelCheck {
         for (JsonNode member : listing.path("members")) {
             if (member.has("format_level")) {
                 membersByLevel
-                        .computeIfAbsent(member.path("format_level").asInt(), level -> new ArrayList<>())
-                        .add(member.path("id").asText());
+                        .computeIfAbsent(member.path("format_level").asInt(0), level -> new ArrayList<>())
+                        .add(member.path("id").asString(""));
             }
         }
         // A node that is not ready may list outdated levels.
-        if (membersByLevel.isEmpty() || !status.path("ready").asBoolean()) {
+        if (membersByLevel.isEmpty() || !status.path("ready").asBoolean(false)) {
             return Optional.empty();
         }
         int level = membersByLevel.firstKey();
@@ -32,9 +32,9 @@ final class FormatLevelCheck {
         if (max.isMissingNode() && membersByLevel.size() == 1) {
             return Optional.empty();
         }
-        if (max.isNumber() && max.asInt() < level) {
+        if (max.isNumber() && max.asInt(0) < level) {
             return Optional.of(Diagnosis.warning(
-                    SETTING + " is " + max + " on " + status.path("node").asText()
+                    SETTING + " is " + max + " on " + status.path("node").asString("")
                             + ", but the cluster already uses level " + level,
                     "remove the setting; a version with a lower level can no longer read the data"));
         }

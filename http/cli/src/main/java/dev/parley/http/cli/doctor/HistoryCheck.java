@@ -1,6 +1,5 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.terminal.ShellWords;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Describes conflicts between histories, with the commands that save one side's writes and keep the other side. */
 public final class HistoryCheck {
@@ -24,7 +24,7 @@ public final class HistoryCheck {
         // Nodes that left this node's history at the same revision are described together.
         Map<Long, List<JsonNode>> byFork = new TreeMap<>();
         for (JsonNode conflict : status.path("history_conflicts")) {
-            byFork.computeIfAbsent(conflict.path("common_revision").asLong(), revision -> new ArrayList<>())
+            byFork.computeIfAbsent(conflict.path("common_revision").asLong(0), revision -> new ArrayList<>())
                     .add(conflict);
         }
         List<Diagnosis> findings = new ArrayList<>();
@@ -34,10 +34,10 @@ public final class HistoryCheck {
                 Side.of(conflicts.stream()
                         .map(conflict -> conflict.path("remote"))
                         .toList()))));
-        String problem = status.path("problem").asText();
+        String problem = status.path("problem").asString("");
         if (problem.startsWith("history-conflict")) {
             findings.addFirst(Diagnosis.error(
-                    status.path("node").asText() + " is not serving requests: " + problem,
+                    status.path("node").asString("") + " is not serving requests: " + problem,
                     findings.isEmpty()
                             ? "no node with the conflicting history is responding; if you have discarded"
                                     + " that history, restart this node, and otherwise start those nodes and run"
@@ -53,15 +53,15 @@ public final class HistoryCheck {
         static Side of(List<JsonNode> nodes) {
             JsonNode best = Collections.max(
                     nodes,
-                    Comparator.comparing((JsonNode node) -> node.path("active").asBoolean())
-                            .thenComparingLong(node -> node.path("revision").asLong()));
+                    Comparator.comparing((JsonNode node) -> node.path("active").asBoolean(false))
+                            .thenComparingLong(node -> node.path("revision").asLong(0)));
             return new Side(
-                    nodes.stream().map(node -> node.path("node").asText()).collect(Collectors.joining(", ")),
-                    best.path("node").asText(),
-                    best.path("url").asText(),
-                    shellWord(best.path("directory").asText()),
-                    best.path("revision").asLong(),
-                    best.path("active").asBoolean());
+                    nodes.stream().map(node -> node.path("node").asString("")).collect(Collectors.joining(", ")),
+                    best.path("node").asString(""),
+                    best.path("url").asString(""),
+                    shellWord(best.path("directory").asString("")),
+                    best.path("revision").asLong(0),
+                    best.path("active").asBoolean(false));
         }
 
         String holdings(long common) {

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.access.LooseClaims;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the users of pipelines as which unreviewed jobs can act. */
 final class LooseClaimsCheck {
@@ -15,13 +15,13 @@ final class LooseClaimsCheck {
         Map<String, String> urls = new HashMap<>();
         issuers.path("issuers")
                 .forEach(issuer -> urls.put(
-                        issuer.path("name").asText(), issuer.path("url").asText()));
+                        issuer.path("name").asString(""), issuer.path("url").asString("")));
         List<Diagnosis> findings = new ArrayList<>();
         for (JsonNode user : users.path("users")) {
             Map<String, String> claims = new HashMap<>();
-            user.path("claims").forEachEntry((name, value) -> claims.put(name, value.asText()));
-            String name = user.path("name").asText();
-            String issuer = user.path("issuer").asText();
+            user.path("claims").forEachEntry((name, value) -> claims.put(name, value.asString("")));
+            String name = user.path("name").asString("");
+            String issuer = user.path("issuer").asString("");
             if (!claims.isEmpty()) {
                 LooseClaims.warnings(name, urls.getOrDefault(issuer, ""), claims)
                         .forEach(warning -> findings.add(new Diagnosis(

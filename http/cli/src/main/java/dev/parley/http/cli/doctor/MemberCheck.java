@@ -1,11 +1,11 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.view.Members;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks the members and the voters, each of which must keep a majority. Removing, promoting and replacing a node are writes, so they are
@@ -30,24 +30,24 @@ final class MemberCheck {
         this.diagnoses = diagnoses;
         this.status = status;
         this.voters = status.path("voters");
-        this.hasQuorum = status.path("ready").asBoolean();
+        this.hasQuorum = status.path("ready").asBoolean(false);
         this.members = listing.path("members").valueStream().toList();
         this.running = members.stream()
                 .filter(MemberCheck::isRunning)
                 .map(MemberCheck::id)
                 .toList();
         this.missingVoters =
-                voters.path("missing").valueStream().map(JsonNode::asText).toList();
+                voters.path("missing").valueStream().map(JsonNode::asString).toList();
         this.standbys = members.stream()
                 .filter(member ->
-                        state(member).equals("ready") && !member.path("voter").asBoolean())
+                        state(member).equals("ready") && !member.path("voter").asBoolean(false))
                 .map(MemberCheck::id)
                 .toList();
     }
 
     /** Whether so many nodes answer that a missing quorum must have another cause than lost machines. */
     boolean majorityIsRunning() {
-        return voters.path("live").asInt() > voters.path("total").asInt() / 2
+        return voters.path("live").asInt(0) > voters.path("total").asInt(0) / 2
                 || members.size() > 1
                         && members.stream().allMatch(member -> isRunning(member) || isStalled(id(member)));
     }
@@ -61,15 +61,15 @@ final class MemberCheck {
         members.stream()
                 .filter(member -> !isRunning(member) && !missingVoters.contains(id(member)) && !isStalled(id(member)))
                 // The node that was asked is running, whatever its outdated list says.
-                .filter(member -> !id(member).equals(status.path("node").asText()))
+                .filter(member -> !id(member).equals(status.path("node").asString("")))
                 .forEach(member -> findings.add(absentMember(member)));
         missingVoters.stream()
                 .filter(voter -> !isStalled(voter)
-                        && (hasQuorum || !voter.equals(status.path("node").asText())))
+                        && (hasQuorum || !voter.equals(status.path("node").asString(""))))
                 .forEach(voter -> findings.add(missingVoter(voter)));
         List<String> versions = members.stream()
                 .filter(member -> isRunning(member) && member.has("version"))
-                .map(member -> member.path("version").asText())
+                .map(member -> member.path("version").asString(""))
                 .distinct()
                 .sorted()
                 .toList();
@@ -108,7 +108,7 @@ final class MemberCheck {
         // A member that has responded through the asked node is not cut off from that node.
         String state = diagnoses.hasResponded(id)
                 ? "is cut off from ZooKeeper's quorum"
-                : "refuses the connections of " + status.path("node").asText();
+                : "refuses the connections of " + status.path("node").asString("");
         return Diagnosis.warning(
                 subject + " is running, but " + state + effectOnLog(id),
                 "fix the connections that are reported above; if there are none, see the log of " + id);
@@ -135,7 +135,7 @@ final class MemberCheck {
             return Diagnosis.warning(
                     id + " is not responding to the other nodes" + effectOnLog(id),
                     "check that the node is running, and that the other nodes can reach "
-                            + member.path("url").asText());
+                            + member.path("url").asString(""));
         }
         return Diagnosis.warning(
                 id + " is down or disconnected" + effectOnLog(id),
@@ -143,8 +143,10 @@ final class MemberCheck {
     }
 
     private String effectOnLog(String id) {
-        boolean holdsLog =
-                status.path("trim_held_by").valueStream().map(JsonNode::asText).anyMatch(id::equals);
+        boolean holdsLog = status.path("trim_held_by")
+                .valueStream()
+                .map(JsonNode::asString)
+                .anyMatch(id::equals);
         return holdsLog ? ", and the log grows because it keeps entries for that node" : "";
     }
 
@@ -161,7 +163,7 @@ final class MemberCheck {
         if (!hasQuorum) {
             // The node that was asked may be the one that is cut off.
             return Diagnosis.warning(
-                    "the voter " + id + " is down, or " + status.path("node").asText() + " cannot reach it",
+                    "the voter " + id + " is down, or " + status.path("node").asString("") + " cannot reach it",
                     "start it; if it is running, check the network between the two nodes");
         }
         String what = "the voter " + id + " is down" + effectOnLog(id);
@@ -173,7 +175,7 @@ final class MemberCheck {
                     what + ", or only unreachable: it still has a session",
                     "start it if it has just stopped; otherwise check that the nodes can reach each other at their"
                             + " http.advertise-url, which for " + id + " is "
-                            + withSession.get().path("url").asText());
+                            + withSession.get().path("url").asString(""));
         }
         // No two missing voters are offered the same successor.
         int turn = missingVoters.indexOf(id);
@@ -225,8 +227,8 @@ final class MemberCheck {
     }
 
     private Diagnosis voterMajority() {
-        int total = voters.path("total").asInt();
-        int live = voters.path("live").asInt();
+        int total = voters.path("total").asInt(0);
+        int live = voters.path("live").asInt(0);
         int spareVoters = live - (total / 2 + 1);
         List<String> cutOff = cutOff(missingVoters.stream());
         String count =
@@ -253,10 +255,10 @@ final class MemberCheck {
     }
 
     private static String state(JsonNode member) {
-        return member.path("state").asText("away");
+        return member.path("state").asString("away");
     }
 
     private static String id(JsonNode member) {
-        return member.path("id").asText();
+        return member.path("id").asString("");
     }
 }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Passes on what each node has found about itself, and compares the nodes' settings and clocks. */
 final class NodeFindingsCheck {
@@ -34,7 +34,7 @@ final class NodeFindingsCheck {
             settings.put(node, peer.body().path("settings"));
         }
         ClockCheck.of(diagnoses).ifPresent(findings::add);
-        own.path("settings").fieldNames().forEachRemaining(key -> compare(key, settings)
+        own.path("settings").propertyNames().forEach(key -> compare(key, settings)
                 .ifPresent(findings::add));
         return findings;
     }
@@ -42,20 +42,20 @@ final class NodeFindingsCheck {
     private static List<Diagnosis> ofNode(String node, boolean isOwn, JsonNode diagnosis, JsonNode health) {
         List<Diagnosis> findings = new ArrayList<>();
         for (JsonNode finding : diagnosis.path("findings")) {
-            String kind = finding.path("kind").asText();
+            String kind = finding.path("kind").asString("");
             if (!(isOwn ? EXPLAINED_FOR_OWN_NODE : EXPLAINED_FOR_OTHERS).contains(kind)) {
                 // Like a node that is down, another node that cannot serve leaves the cluster working.
                 boolean cannotServe = isOwn && kind.equals("audit-log-full");
                 findings.add(new Diagnosis(
                         cannotServe ? Diagnosis.Level.ERROR : Diagnosis.Level.WARNING,
-                        node + " " + finding.path("what").asText(),
-                        finding.path("remedy").asText()));
+                        node + " " + finding.path("what").asString(""),
+                        finding.path("remedy").asString("")));
             }
         }
         for (JsonNode finding : health.path("findings")) {
             findings.add(Diagnosis.warning(
-                    node + ": " + finding.path("what").asText(),
-                    finding.path("remedy").asText()));
+                    node + ": " + finding.path("what").asString(""),
+                    finding.path("remedy").asString("")));
         }
         return findings;
     }
@@ -65,7 +65,7 @@ final class NodeFindingsCheck {
         settingsByNode.forEach((node, settings) -> {
             if (settings.has(key)) {
                 nodesByValue
-                        .computeIfAbsent(settings.path(key).asText(), value -> new ArrayList<>())
+                        .computeIfAbsent(settings.path(key).asString(""), value -> new ArrayList<>())
                         .add(node);
             }
         });

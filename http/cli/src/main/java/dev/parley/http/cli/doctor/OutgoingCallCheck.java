@@ -1,9 +1,9 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.output.Fields;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the hooks and issuers that the cluster cannot call, and the hooks that have missed events. These are warnings, because the cluster itself works. */
 final class OutgoingCallCheck {
@@ -15,12 +15,12 @@ final class OutgoingCallCheck {
         for (JsonNode hook : hooks.path("hooks")) {
             String name = Fields.cell(hook.path("id"));
             JsonNode cause = hook.has("silent") ? hook.path("silent") : hook.at("/last_result/error");
-            if (cause.isTextual()) {
+            if (cause.isString()) {
                 findings.add(Diagnosis.warning(
                         "the hook " + name + " gets no events: " + Fields.cell(cause),
                         "fix the cause, or delete the hook; see docs/operating/calling-out.md"));
             }
-            long missed = hook.path("missed_events").asLong();
+            long missed = hook.path("missed_events").asLong(0);
             if (missed > 0) {
                 findings.add(
                         Diagnosis.warning(

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.failure.FailureCause;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** What speaks against a step that can lose data, when the node that was asked does not serve. */
 enum PeerEvidence {
@@ -21,22 +21,22 @@ enum PeerEvidence {
 
     /** Whether a failed connection shows that its peer is running. */
     static boolean isRejection(JsonNode failure) {
-        return REJECTIONS.contains(failure.path("cause").asText());
+        return REJECTIONS.contains(failure.path("cause").asString(""));
     }
 
     /** @param diagnosis the response to {@code GET /v1/diagnosis}, or a problem */
     static PeerEvidence of(JsonNode status, JsonNode diagnosis) {
         List<JsonNode> peers = diagnosis.path("peers").valueStream().toList();
-        if (peers.stream().anyMatch(peer -> peer.path("ready").asBoolean())) {
+        if (peers.stream().anyMatch(peer -> peer.path("ready").asBoolean(false))) {
             return ANOTHER_NODE_SERVES;
         }
         List<JsonNode> failures = status.path("failures").valueStream().toList();
         long silentPeers = peers.stream()
-                .filter(peer -> !peer.path("reachable").asBoolean())
+                .filter(peer -> !peer.path("reachable").asBoolean(false))
                 .count();
         long closedPorts = failures.stream()
                 .filter(failure -> List.of("election", "quorum")
-                        .contains(failure.path("port").asText()))
+                        .contains(failure.path("port").asString("")))
                 .count();
         boolean isRejected = failures.stream().anyMatch(PeerEvidence::isRejection);
         return isRejected || closedPorts > silentPeers ? PEER_IS_BLOCKED : NONE;

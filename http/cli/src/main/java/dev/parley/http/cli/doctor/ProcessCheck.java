@@ -1,11 +1,11 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Finds failing processes and jobs. These are warnings, because the cluster itself works. */
 final class ProcessCheck {
@@ -31,10 +31,10 @@ final class ProcessCheck {
                     .filter(item -> item.has("warning"))
                     .map(diagnose)
                     .forEach(findings::add);
-            if (!page.path("more").asBoolean()) {
+            if (!page.path("more").asBoolean(false)) {
                 break;
             }
-            page = ask.apply(path + "&after=" + Percent.encode(page.path("next").asText()));
+            page = ask.apply(path + "&after=" + Percent.encode(page.path("next").asString("")));
         }
         int count = findings.size();
         if (count > NAMED_MAX) {
@@ -47,7 +47,7 @@ final class ProcessCheck {
 
     private static Diagnosis diagnose(JsonNode process) {
         String name = Fields.cell(process.path("name"));
-        String state = process.path("state").asText();
+        String state = process.path("state").asString("");
         String remedy;
         String retry = "";
         if (process.has("reason")) {
@@ -69,7 +69,7 @@ final class ProcessCheck {
         String delete = "delete its record with: parley kv del once-per/" + name;
         String retire = "if the job was retired, " + delete;
         List<String> steps =
-                switch (job.path("health").asText()) {
+                switch (job.path("health").asString("")) {
                     case "future" -> List.of("correct the nodes' clocks, then " + delete);
                     case "hanging" -> List.of("restart the instance " + instance + ", or give the job a longer period");
                     case "overdue" ->

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.ApplicationSchema;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.output.Fields;
@@ -13,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Finds gaps in the protection of profiles. An instance that reads {@code prod,eu} can be changed through either profile. */
 public final class ProtectionGapCheck {
@@ -25,8 +25,8 @@ public final class ProtectionGapCheck {
 
     private ProtectionGapCheck(Function<String, JsonNode> get, JsonNode protections) {
         this.get = get;
-        profiles.addAll(protections.findValuesAsText("profile"));
-        prefixes.addAll(protections.findValuesAsText("prefix"));
+        profiles.addAll(protections.findValuesAsString("profile"));
+        prefixes.addAll(protections.findValuesAsString("prefix"));
     }
 
     /** @param get returns the response to a path, or the problem with which it was refused */
@@ -36,13 +36,13 @@ public final class ProtectionGapCheck {
         if (protections.isEmpty()) {
             return List.of();
         }
-        if (!get.apply("/v1/access").path("mode").asText("enforce").equals("enforce")) {
+        if (!get.apply("/v1/access").path("mode").asString("enforce").equals("enforce")) {
             return List.of(Diagnosis.warning(
                     "access control is not enforced, so nobody can approve a protected change, and anybody can remove a protection",
                     "run parley access enforce"));
         }
         // A node that is not ready would let the requests for each application time out.
-        return get.apply("/readyz").path("ready").asBoolean()
+        return get.apply("/readyz").path("ready").asBoolean(false)
                 ? new ProtectionGapCheck(get, protections).findGaps()
                 : List.of();
     }
@@ -53,10 +53,10 @@ public final class ProtectionGapCheck {
         }
         boolean allRespond = true;
         for (JsonNode application : get.apply("/v1/config-apps").path("applications")) {
-            String name = application.path("name").asText();
+            String name = application.path("name").asString("");
             get.apply("/v1/config/" + name + "/_schema")
                     .path(ApplicationSchema.PROFILES)
-                    .forEach(listed -> check(name, listed.asText(), "the schema of " + name + " lists"));
+                    .forEach(listed -> check(name, listed.asString(""), "the schema of " + name + " lists"));
             // A silent node delays every listing of instances, so the first such delay ends that part of the check.
             allRespond = allRespond && checkInstances(name);
         }
@@ -78,11 +78,11 @@ public final class ProtectionGapCheck {
             for (JsonNode instance : page.path("items")) {
                 check(
                         application,
-                        instance.path("profiles").asText(),
+                        instance.path("profiles").asString(""),
                         "the instance " + Fields.cell(instance.path("client")) + " of " + application + " reads");
             }
-            after = "&after=" + Percent.encode(page.path("next").asText());
-        } while (page.path("more").asBoolean());
+            after = "&after=" + Percent.encode(page.path("next").asString(""));
+        } while (page.path("more").asBoolean(false));
         return page.path("unreachable").isEmpty();
     }
 

@@ -1,8 +1,8 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.log.ReplicaFault;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Explains why a node is not ready. The most specific cause comes first, because a broken node may have lost its quorum as well. */
 final class ReadinessCheck {
@@ -17,15 +17,15 @@ final class ReadinessCheck {
     static Diagnosis explain(
             String node, JsonNode ready, JsonNode status, boolean majorityIsRunning, PeerEvidence evidence) {
         boolean mayRiskData = evidence == PeerEvidence.NONE;
-        String problem = status.path("problem").asText();
+        String problem = status.path("problem").asString("");
         if (!problem.isEmpty()) {
             return Diagnosis.error(node + " is not serving requests: " + problem, remedyFor(problem, mayRiskData));
         }
         if (status.has("rebuild")) {
             return rebuild(node, status.path("rebuild"), mayRiskData);
         }
-        String zookeeper = status.path("zookeeper").path("state").asText();
-        String waitingFor = status.path("waiting_for").asText();
+        String zookeeper = status.path("zookeeper").path("state").asString("");
+        String waitingFor = status.path("waiting_for").asString("");
         // A node that waits for its first peers or for a free port has lost nothing.
         boolean mayBeLost = waitingFor.isEmpty() || waitingFor.contains("no majority");
         if (!zookeeper.equals("connected")) {
@@ -49,19 +49,19 @@ final class ReadinessCheck {
                                     ? "; if ZooKeeper has lost its data, " + RECOVER
                                     : ""));
         }
-        if (ready.path("missing").valueStream().map(JsonNode::asText).anyMatch("gateway"::equals)) {
+        if (ready.path("missing").valueStream().map(JsonNode::asString).anyMatch("gateway"::equals)) {
             return Diagnosis.error(
-                    node + " is not ready: " + ready.path("detail").asText(),
+                    node + " is not ready: " + ready.path("detail").asString(""),
                     "use another node until this one has been restarted");
         }
         return Diagnosis.error(
-                node + " is not ready: " + ready.path("detail").asText("the node reported no reason"),
+                node + " is not ready: " + ready.path("detail").asString("the node reported no reason"),
                 "see the node's log file for details; docs/troubleshooting.md has a section for each reason");
     }
 
     /** A recovery can lose writes, so it is not advised while the voters are known to run. */
     private static String remedyForNoQuorum(JsonNode status, boolean mayBeLost, boolean majorityIsRunning) {
-        if (status.at("/zookeeper/mode").asText().equals("external") && !status.has("voters")) {
+        if (status.at("/zookeeper/mode").asString("").equals("external") && !status.has("voters")) {
             return "check that a majority of the ZooKeeper servers is running, and that this node can reach"
                     + " them at the addresses from zookeeper.connect or --join"
                     + (mayBeLost ? "; if those servers are lost for good, see docs/operating/recovery.md" : "");
@@ -75,8 +75,8 @@ final class ReadinessCheck {
     }
 
     private static Diagnosis rebuild(String node, JsonNode rebuild, boolean mayRiskData) {
-        String why = rebuild.path("why").asText();
-        if (rebuild.path("state").asText().equals("waiting")) {
+        String why = rebuild.path("why").asString("");
+        if (rebuild.path("state").asString("").equals("waiting")) {
             return Diagnosis.error(
                     node + " needs to copy the tables of another node, but no node can provide them: " + why,
                     mayRiskData
@@ -84,7 +84,7 @@ final class ReadinessCheck {
                             : "check that this node can reach the HTTP ports of the other nodes, and has room for a copy");
         }
         return Diagnosis.error(
-                node + " is copying the tables of " + rebuild.path("from").asText() + ": " + why,
+                node + " is copying the tables of " + rebuild.path("from").asString("") + ": " + why,
                 "wait for the copy to finish; the node then resumes automatically");
     }
 

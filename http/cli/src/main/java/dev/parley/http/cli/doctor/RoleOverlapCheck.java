@@ -1,9 +1,9 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.access.ApplicationRole;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Finds roles of applications that cover another application's names, as those from earlier releases do. */
 public final class RoleOverlapCheck {

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Checks that every ready member can open the stored secrets. Each node has its own key file, so each one is asked. */
 public final class SecretsCheck {
@@ -24,8 +24,8 @@ public final class SecretsCheck {
         List<Diagnosis> findings = new ArrayList<>();
         ofNode("node " + ownNode, health).ifPresent(findings::add);
         for (JsonNode member : health.path("nodes")) {
-            String node = member.path("id").asText();
-            if (!node.equals(ownNode) && member.path("state").asText().equals("ready")) {
+            String node = member.path("id").asString("");
+            if (!node.equals(ownNode) && member.path("state").asString("").equals("ready")) {
                 ofNode("node " + node, get.apply("/v1/members/" + node + "/health"))
                         .ifPresent(findings::add);
             }
@@ -36,13 +36,15 @@ public final class SecretsCheck {
     /** @param health that node's response to {@code /v1/health} */
     public static Optional<Diagnosis> ofNode(String subject, JsonNode health) {
         JsonNode secrets = health.path("secrets");
-        if (secrets.path("unopenable").asInt() == 0) {
+        if (secrets.path("unopenable").asInt(0) == 0) {
             return Optional.empty();
         }
         String what = subject + " cannot open " + secrets.path("unopenable") + " of " + secrets.path("stored")
                 + " stored secrets";
-        String missing =
-                secrets.path("missing_keys").valueStream().map(JsonNode::asText).collect(Collectors.joining(" and "));
+        String missing = secrets.path("missing_keys")
+                .valueStream()
+                .map(JsonNode::asString)
+                .collect(Collectors.joining(" and "));
         return Optional.of(
                 missing.isEmpty()
                         ? Diagnosis.error(what, "run parley config secrets to see which secrets are affected, and why")

@@ -15,7 +15,7 @@ public final class RefusedOption {
         if (!failure.type().equals("malformed-parameter") && !failure.type().equals("malformed-field")) {
             return failure;
         }
-        String field = failure.problem().path("field").asText().replaceFirst("^/", "");
+        String field = failure.problem().path("field").asString("").replaceFirst("^/", "");
         OptionSpec option = command.matchedOption("--" + field.replace('_', '-'));
         // A detail that begins with the bare name follows the title.
         Matcher sentence = Pattern.compile(

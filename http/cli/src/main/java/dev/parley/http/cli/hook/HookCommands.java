@@ -1,7 +1,5 @@
 package dev.parley.http.cli.hook;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -17,6 +15,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley hook}: manages the webhooks to which the cluster posts events. */
 public final class HookCommands {
@@ -118,12 +118,12 @@ public final class HookCommands {
             ObjectNode result = Endpoint.JSON.createObjectNode();
             saved.json().forEachEntry(result::set);
             if (result.has("warning")) {
-                warn(result, result.remove("warning").asText());
+                warn(result, result.remove("warning").asString(""));
             }
             try {
                 JsonNode silence = get(target(id)).json().path("silent");
-                if (silence.isTextual()) {
-                    warn(result, "the hook will not be called. " + silence.asText());
+                if (silence.isString()) {
+                    warn(result, "the hook will not be called. " + silence.asString(""));
                 }
                 unusedProfiles().forEach(profile -> warn(result, "no service has the environment " + profile + " yet"));
             } catch (CommandFailure failure) {
@@ -140,7 +140,7 @@ public final class HookCommands {
             JsonNode listing = get("/v1/config-apps").json();
             List<String> used = listing.findValues("profiles").stream()
                     .flatMap(JsonNode::valueStream)
-                    .map(JsonNode::asText)
+                    .map(JsonNode::asString)
                     .toList();
             return used.isEmpty() || listing.has("filtered")
                     ? List.of()
@@ -168,8 +168,8 @@ public final class HookCommands {
                         ColumnListing.of("id", "event", "profiles", "prefix", "result"));
                 for (JsonNode hook : answer.json().path("hooks")) {
                     if (hook.has("warning")) {
-                        note("warning: hook " + hook.path("id").asText() + ": "
-                                + hook.path("warning").asText());
+                        note("warning: hook " + hook.path("id").asString("") + ": "
+                                + hook.path("warning").asString(""));
                     }
                 }
             }
@@ -183,22 +183,22 @@ public final class HookCommands {
 
         private static String result(JsonNode hook) {
             JsonNode last = hook.path("last_result");
-            long count = hook.path("missed_events").asLong();
+            long count = hook.path("missed_events").asLong(0);
             String missed = "missed " + count + (count == 1 ? " event" : " events");
             String andMissed = count == 0 ? "" : "; " + missed;
             if (hook.has("silent")) {
-                return "blocked: " + hook.path("silent").asText() + andMissed;
+                return "blocked: " + hook.path("silent").asString("") + andMissed;
             }
             if (last.has("error")) {
-                return "failed: " + last.path("error").asText() + andMissed;
+                return "failed: " + last.path("error").asString("") + andMissed;
             }
             if (count > 0) {
                 return missed + ", most recently at "
-                        + hook.path("last_missed_at").asText();
+                        + hook.path("last_missed_at").asString("");
             }
             return last.isMissingNode()
                     ? "no result yet"
-                    : "delivered at " + last.path("at").asText();
+                    : "delivered at " + last.path("at").asString("");
         }
     }
 
@@ -224,20 +224,20 @@ public final class HookCommands {
             ObjectNode result = Endpoint.JSON.createObjectNode();
             post(target(id) + ":test").json().forEachEntry(result::set);
             if (hook.has("warning")) {
-                warn(result, hook.path("warning").asText());
+                warn(result, hook.path("warning").asString(""));
             }
-            if (!result.path("delivered").asBoolean()) {
-                String body = result.path("body").asText();
+            if (!result.path("delivered").asBoolean(false)) {
+                String body = result.path("body").asString("");
                 throw new CommandFailure(
                         ExitCode.FAILED,
-                        "node " + result.path("node").asText() + " could not deliver the test message: "
-                                + result.path("error").asText() + (body.isEmpty() ? "" : ": " + body));
+                        "node " + result.path("node").asString("") + " could not deliver the test message: "
+                                + result.path("error").asString("") + (body.isEmpty() ? "" : ": " + body));
             }
             if (hook.has("silent")) {
                 warn(
                         result,
                         "the hook will not be called for events. "
-                                + hook.path("silent").asText());
+                                + hook.path("silent").asString(""));
             }
             print(result, "the receiver accepted the test message with HTTP " + result.path("status"));
         }

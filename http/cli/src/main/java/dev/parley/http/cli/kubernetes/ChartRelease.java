@@ -1,11 +1,11 @@
 package dev.parley.http.cli.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What the chart tells its Jobs about a release; see {@code parley.release} in its templates.

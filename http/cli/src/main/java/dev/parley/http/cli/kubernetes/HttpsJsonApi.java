@@ -1,6 +1,5 @@
 package dev.parley.http.cli.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.SharedJson;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import tools.jackson.databind.JsonNode;
 
 /** Sends each request once, with a bearer token. */
 final class HttpsJsonApi implements JsonApi {

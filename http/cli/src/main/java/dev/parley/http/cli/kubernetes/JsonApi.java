@@ -1,7 +1,7 @@
 package dev.parley.http.cli.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Kubernetes' API server, or Parley's nodes. */
 interface JsonApi {
@@ -25,7 +25,7 @@ interface JsonApi {
         /** Kubernetes explains an error in {@code message}, and Parley in {@code detail} or {@code title}. */
         String reason() {
             return body.path("message")
-                    .asText(body.path("detail").asText(body.path("title").asText("status " + status)));
+                    .asString(body.path("detail").asString(body.path("title").asString("status " + status)));
         }
 
         /** @param action what the request was to do, such as "create the Secret x" */

@@ -1,12 +1,12 @@
 package dev.parley.http.cli.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Removes the members whose pods a smaller release no longer has. Kubernetes would stop them all at once and begin to restart the others
@@ -35,7 +35,7 @@ final class ReleaseMembers {
     /** Stops and removes one node at a time, and only while all nodes that stay are up. */
     void shrink() {
         List<String> surplus = list("?all=true").stream()
-                .map(member -> member.path("id").asText())
+                .map(member -> member.path("id").asString(""))
                 .filter(node -> ordinal(node) >= release.replicas())
                 .sorted(Comparator.comparingInt(this::ordinal).reversed())
                 .toList();
@@ -65,9 +65,9 @@ final class ReleaseMembers {
 
     private List<String> remainingNodesDown() {
         Set<String> up = list("").stream()
-                .filter(member -> member.path("state").asText().equals("ready")
-                        && !member.at("/chat/state").asText().equals("copying"))
-                .map(member -> member.path("id").asText())
+                .filter(member -> member.path("state").asString("").equals("ready")
+                        && !member.at("/chat/state").asString("").equals("copying"))
+                .map(member -> member.path("id").asString(""))
                 .collect(Collectors.toSet());
         return IntStream.range(0, release.replicas())
                 .mapToObj(ordinal -> release.name() + "-" + ordinal)

@@ -2,15 +2,15 @@ package dev.parley.http.cli.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The Kubernetes objects of a release. Helm does not know of those that are created here, so it never replaces or deletes them. */
 final class ReleaseNamespace {
@@ -37,11 +37,11 @@ final class ReleaseNamespace {
         /** Empty if the Secret lacks the key. */
         String text(String key) {
             return new String(
-                    Base64.getDecoder().decode(object.path("data").path(key).asText("")), UTF_8);
+                    Base64.getDecoder().decode(object.path("data").path(key).asString("")), UTF_8);
         }
 
         boolean isGenerated() {
-            return object.at("/metadata/labels").path(MANAGED_BY).asText().equals(MANAGER);
+            return object.at("/metadata/labels").path(MANAGED_BY).asString("").equals(MANAGER);
         }
     }
 
@@ -82,11 +82,11 @@ final class ReleaseNamespace {
                 .path("items")
                 .valueStream()
                 .map(claim -> new VolumeClaim(
-                        claim.at("/metadata/name").asText(),
+                        claim.at("/metadata/name").asString(""),
                         created(claim),
                         claim.at("/metadata/annotations")
                                 .path(VolumeClaim.RESTORED_FROM)
-                                .asText("")))
+                                .asString("")))
                 .toList();
     }
 
@@ -103,7 +103,7 @@ final class ReleaseNamespace {
 
     /** Empty if the StatefulSet does not exist. */
     Optional<Integer> replicas() {
-        return find(statefulSet).map(found -> found.at("/spec/replicas").asInt());
+        return find(statefulSet).map(found -> found.at("/spec/replicas").asInt(0));
     }
 
     void scale(int replicas) {
@@ -121,7 +121,7 @@ final class ReleaseNamespace {
         JsonNode owners =
                 find(statefulSet).orElseGet(Endpoint.JSON::missingNode).at("/metadata/managedFields");
         for (int index = 0; index < owners.size(); index++) {
-            if (owners.get(index).path("manager").asText().equals(MANAGER)) {
+            if (owners.get(index).path("manager").asString("").equals(MANAGER)) {
                 String entry = "/metadata/managedFields/" + index;
                 ArrayNode patch = Endpoint.JSON.createArrayNode();
                 patch.addObject()
@@ -144,7 +144,7 @@ final class ReleaseNamespace {
         JsonApi.Result result = api.send("POST", collection, object);
         if (result.status() != 409) {
             result.require(
-                    "create " + collection + "/" + object.at("/metadata/name").asText());
+                    "create " + collection + "/" + object.at("/metadata/name").asString(""));
         }
     }
 
@@ -159,6 +159,6 @@ final class ReleaseNamespace {
     }
 
     private static Instant created(JsonNode object) {
-        return Instant.parse(object.at("/metadata/creationTimestamp").asText());
+        return Instant.parse(object.at("/metadata/creationTimestamp").asString(""));
     }
 }

@@ -1,12 +1,12 @@
 package dev.parley.http.cli.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.kubernetes.ReleaseNamespace.StoredSecret;
 import dev.parley.http.cli.shared.client.Endpoint;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Gives the backups and Prometheus a user with a single permission, and keeps its token in a Secret. */
 final class ReleaseTokens {
@@ -65,7 +65,7 @@ final class ReleaseTokens {
                         Endpoint.JSON.createObjectNode().put("user", user))
                 .require("create a token for " + user)
                 .path("token")
-                .asText();
+                .asString("");
     }
 
     private static ObjectNode listOf(String field, String item) {

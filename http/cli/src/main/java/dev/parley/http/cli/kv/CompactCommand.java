@@ -21,6 +21,6 @@ public final class CompactCommand extends AskingCommand {
         print(
                 response,
                 "compacted the history below revision "
-                        + response.json().path("compacted_revision").asText());
+                        + response.json().path("compacted_revision").asString(""));
     }
 }

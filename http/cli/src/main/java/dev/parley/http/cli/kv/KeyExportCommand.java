@@ -1,7 +1,5 @@
 package dev.parley.http.cli.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.request.PagedListing;
@@ -11,6 +9,8 @@ import java.util.Base64;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code parley kv export}: prints keys in the format of a bulk load.
@@ -50,19 +50,19 @@ public final class KeyExportCommand extends AskingCommand {
     }
 
     private static ObjectNode line(JsonNode item) {
-        ObjectNode put = item.deepCopy();
+        ObjectNode put = (ObjectNode) item.deepCopy();
         put.retain("key", "key_base64", "value", "value_base64", "content_type");
-        if (!put.has("key_base64") && put.path("key").asText().indexOf('\0') >= 0) {
+        if (!put.has("key_base64") && put.path("key").asString("").indexOf('\0') >= 0) {
             encode(put, "key");
         }
-        if (put.path("value").asText().length() > TEXT_CHARS_MAX) {
+        if (put.path("value").asString("").length() > TEXT_CHARS_MAX) {
             encode(put, "value");
         }
         return Endpoint.JSON.createObjectNode().set("put", put);
     }
 
     private static void encode(ObjectNode put, String field) {
-        byte[] bytes = put.remove(field).asText().getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = put.remove(field).asString("").getBytes(StandardCharsets.UTF_8);
         put.put(field + "_base64", Base64.getEncoder().encodeToString(bytes));
     }
 }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.output.ColumnListing;
 import dev.parley.http.cli.shared.output.Listing;
@@ -9,6 +7,8 @@ import dev.parley.http.message.Percent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley kv history}: who changed a key, when, and to what. */
 @Command(
@@ -37,15 +37,15 @@ public final class KeyHistoryCommand extends AskingCommand {
             }
             print(page.path("items"), versions);
             left -= page.path("items").size();
-            before = page.path("more").asBoolean()
-                    ? "&before=" + page.path("next").asText()
+            before = page.path("more").asBoolean(false)
+                    ? "&before=" + page.path("next").asString("")
                     : "";
         } while (left > 0 && !before.isEmpty());
     }
 
     private static void showBinaryValue(JsonNode version) {
         if (version instanceof ObjectNode fields && fields.has("value_base64")) {
-            fields.put("value", "base64:" + fields.path("value_base64").asText());
+            fields.put("value", "base64:" + fields.path("value_base64").asString(""));
         }
     }
 }

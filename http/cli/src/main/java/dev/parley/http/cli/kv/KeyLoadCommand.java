@@ -1,7 +1,5 @@
 package dev.parley.http.cli.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.files.format.ApparentFormat;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -18,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley kv load}: sends lines of puts and deletes to {@code /v1/bulk}, one batch after the other. */
 @Command(
@@ -77,11 +77,11 @@ public final class KeyLoadCommand extends AskingCommand {
         for (String line : response.text().lines().toList()) {
             JsonNode result = SharedJson.read(line.getBytes(StandardCharsets.UTF_8));
             if (result instanceof ObjectNode failed && failed.has("problem")) {
-                report(failed.put("line", linesBefore + failed.path("line").asLong()));
+                report(failed.put("line", linesBefore + failed.path("line").asLong(0)));
             } else if (result.has("lines")) {
-                applied += result.path("applied").asLong();
-                refused += result.path("refused").asLong();
-                unknown += result.path("unknown").asLong();
+                applied += result.path("applied").asLong(0);
+                refused += result.path("refused").asLong(0);
+                unknown += result.path("unknown").asLong(0);
                 return;
             }
         }

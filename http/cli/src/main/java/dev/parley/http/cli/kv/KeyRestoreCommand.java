@@ -1,6 +1,5 @@
 package dev.parley.http.cli.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -9,6 +8,7 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley kv restore}: undoes the changes to a prefix since a revision. */
 @Command(
@@ -34,7 +34,7 @@ public final class KeyRestoreCommand extends AskingCommand {
         JsonNode counts = response.json();
         print(
                 response,
-                counts.path("restored").asText() + " restored, "
-                        + counts.path("deleted").asText() + " deleted");
+                counts.path("restored").asString("") + " restored, "
+                        + counts.path("deleted").asString("") + " deleted");
     }
 }

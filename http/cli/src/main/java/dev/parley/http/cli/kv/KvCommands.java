@@ -1,7 +1,5 @@
 package dev.parley.http.cli.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.lease.LeaseKeeper;
 import dev.parley.http.cli.lease.ServiceRegistration;
@@ -32,6 +30,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley kv}: keys, for people and scripts. */
 public final class KvCommands {
@@ -237,7 +237,7 @@ public final class KvCommands {
                     ? delete("/v1/kv?prefix=" + Percent.encode(key))
                             .json()
                             .path("deleted")
-                            .asText()
+                            .asString("")
                     : delete(path(key)).header("Parley-Deleted").orElse("0");
             print(Endpoint.JSON.createObjectNode().put("deleted", Long.parseLong(deleted)), deleted);
             if (!prefix && deleted.equals("0")) {
@@ -265,7 +265,8 @@ public final class KvCommands {
         @Override
         public void run() {
             requireCount("--limit", limit);
-            Listing keys = Listing.lines(item -> item.path("key").asText(), "key", "mod_revision", "version", "value");
+            Listing keys =
+                    Listing.lines(item -> item.path("key").asString(""), "key", "mod_revision", "version", "value");
             long left = limit;
             String after = "";
             boolean more = true;
@@ -273,8 +274,8 @@ public final class KvCommands {
                 JsonNode page = page(Math.min(left, PAGE), after);
                 print(page.path("items"), keys);
                 left -= page.path("items").size();
-                after = page.path("next").asText("");
-                more = page.path("more").asBoolean() && left > 0;
+                after = page.path("next").asString("");
+                more = page.path("more").asBoolean(false) && left > 0;
             }
             if (left == limit) {
                 report(NothingFound.KEY.ofPrefix(prefix));

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.kv;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley kv txn}: runs a transaction that is written as JSON or as for etcdctl. */
 @Command(
@@ -53,7 +53,7 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
         String request = isJson ? text : EtcdctlTransaction.parse(text).toString();
         NodeAnswer response = ask("POST", "/v1/txn", request.getBytes(StandardCharsets.UTF_8), JSON);
         JsonNode outcome = response.json();
-        boolean succeeded = outcome.path("succeeded").asBoolean();
+        boolean succeeded = outcome.path("succeeded").asBoolean(false);
         exitCode = succeeded ? ExitCode.OK : ExitCode.FAILED;
         print(response, succeeded ? "SUCCESS" : "FAILURE");
         if (!form.isJson() && !form.isTable()) {
@@ -83,14 +83,14 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
     private void printResult(JsonNode result) {
         terminal.out().println();
         if (result.has("put")) {
-            terminal.out().println(result.at("/put/revision").asText());
+            terminal.out().println(result.at("/put/revision").asString(""));
         } else if (result.has("delete")) {
-            terminal.out().println(result.at("/delete/deleted").asText());
+            terminal.out().println(result.at("/delete/deleted").asString(""));
         } else if (result.at("/get/item").isObject()) {
             KeyValueLines.print(terminal, result.at("/get/item"));
         }
         result.at("/range/items").forEach(item -> KeyValueLines.print(terminal, item));
-        if (result.at("/range/more").asBoolean()) {
+        if (result.at("/range/more").asBoolean(false)) {
             terminal.err()
                     .println(
                             "parley: the output is truncated, because a range has more keys than the transaction returned");

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.lease;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -17,6 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley lease}: grants, renews, shows and revokes leases. */
 public final class LeaseCommands {
@@ -46,7 +46,7 @@ public final class LeaseCommands {
             String withUnit = ttl.matches("\\d+") ? ttl + "s" : ttl;
             NodeAnswer lease =
                     post("/v1/leases", Endpoint.JSON.createObjectNode().put("ttl", withUnit));
-            print(lease, lease.json().path("id").asText());
+            print(lease, lease.json().path("id").asString(""));
         }
     }
 
@@ -95,7 +95,7 @@ public final class LeaseCommands {
         }
 
         private static String line(JsonNode lease) {
-            return lease.path("id").asText() + " " + lease.path("ttl").asText();
+            return lease.path("id").asString("") + " " + lease.path("ttl").asString("");
         }
 
         /** The names are a JSON array, because a key can contain spaces and commas. */
@@ -137,7 +137,7 @@ public final class LeaseCommands {
         @Override
         public void decide() {
             NodeAnswer lease = post(LeaseKeeper.path(id) + ":keepalive");
-            String ttl = lease.json().path("ttl").asText();
+            String ttl = lease.json().path("ttl").asString("");
             print(lease, "renewed " + id + " for " + ttl);
             if (!once) {
                 Duration life = LeaseKeeper.duration("the lease's ttl", ttl);

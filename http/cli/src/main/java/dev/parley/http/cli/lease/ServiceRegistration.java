@@ -1,6 +1,5 @@
 package dev.parley.http.cli.lease;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Keeps a key for as long as {@code kv put --keep-alive} runs. If the key's lease expires during an outage, the key is written again,
@@ -64,7 +64,7 @@ public final class ServiceRegistration {
     private boolean keepUntilExpiry(Written written, Consumer<NodeAnswer> onRegistered) {
         JsonNode put = written.answer().json();
         var renewer =
-                new LeaseRenewer(endpoint.failover(terminal), put.path("lease").asText(), ttl, "");
+                new LeaseRenewer(endpoint.failover(terminal), put.path("lease").asString(""), ttl, "");
         renewer.renewedAt(written.sentNanos());
         var keeper = new LeaseKeeper(terminal, renewer, ttl);
         try (var cleanup = new SignalCleanup(keeper::revoke)) {
@@ -76,7 +76,7 @@ public final class ServiceRegistration {
                 throw failure;
             }
             renewer.stop();
-            if (wasRemovedOnPurpose(put.path("revision").asLong(), renewer)) {
+            if (wasRemovedOnPurpose(put.path("revision").asLong(0), renewer)) {
                 throw notRestored();
             }
             return true;
@@ -101,8 +101,8 @@ public final class ServiceRegistration {
         return history.json()
                 .path("items")
                 .valueStream()
-                .filter(change -> change.path("revision").asLong() > revision)
-                .anyMatch(change -> change.path("type").asText().equals("put")
+                .filter(change -> change.path("revision").asLong(0) > revision)
+                .anyMatch(change -> change.path("type").asString("").equals("put")
                         || change.has("author")
                         || age(change, history).compareTo(ageMax) > 0);
     }
@@ -112,7 +112,7 @@ public final class ServiceRegistration {
         try {
             Instant now = Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(
                     history.header("Date").orElse("")));
-            return Duration.between(Instant.parse(change.path("at").asText()), now);
+            return Duration.between(Instant.parse(change.path("at").asString("")), now);
         } catch (DateTimeException undated) {
             return Duration.ZERO;
         }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.lock;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.LockWaiter;
 import dev.parley.http.cli.lease.SignalCleanup;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -14,6 +12,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley election campaign}: becomes the leader, and remains it for as long as the command runs. */
 @Command(
@@ -65,7 +65,7 @@ final class CampaignCommand extends AskingCommand {
             lead(acquisition.hold(endpoint, terminal, claim));
         } else {
             JsonNode grant = acquisition.acquire(endpoint, terminal, claim, lease, LockWaiter::acquire);
-            print(grant, grant.path("token").asText());
+            print(grant, grant.path("token").asString(""));
         }
     }
 
@@ -75,7 +75,7 @@ final class CampaignCommand extends AskingCommand {
         var lost = new CountDownLatch(1);
         held.lost().thenRun(lost::countDown);
         try (var cleanup = new SignalCleanup(held::close)) {
-            print(held.json(), held.json().path("token").asText());
+            print(held.json(), held.json().path("token").asString(""));
             terminal.requireWritten();
             lost.await();
             throw new CommandFailure(ExitCode.FAILED, "the leadership of " + name + " was lost");

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.lock;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.LockWaiter;
 import dev.parley.http.cli.lease.LeaseKeeper;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import tools.jackson.databind.JsonNode;
 
 /** A lock, a permit or a leadership that a command holds. A thread of its own renews the grant until it is closed or lost. */
 public final class HeldGrant implements AutoCloseable {

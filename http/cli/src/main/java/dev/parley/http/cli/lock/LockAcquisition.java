@@ -1,7 +1,5 @@
 package dev.parley.http.cli.lock;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.LockWaiter;
 import dev.parley.client.failover.RequestFailure;
 import dev.parley.client.failover.RequestTimeouts;
@@ -20,6 +18,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The flags and the request with which a command acquires a lock, a semaphore's permit or a leadership. */
 public final class LockAcquisition {
@@ -75,10 +75,11 @@ public final class LockAcquisition {
 
     /** Warns if the node has granted a lock beside a held semaphore of the same name, or the reverse. */
     static Optional<String> overlapWarning(JsonNode grant) {
-        String name = grant.path("name").asText();
+        String name = grant.path("name").asString("");
         return grant.optional("also_held_as")
-                .map(kind -> "warning: the " + kind.asText() + " " + name + " is held too; a lock and a semaphore do"
-                        + " not exclude each other, so pass --limit to all clients of " + name + " or to none");
+                .map(kind ->
+                        "warning: the " + kind.asString("") + " " + name + " is held too; a lock and a semaphore do"
+                                + " not exclude each other, so pass --limit to all clients of " + name + " or to none");
     }
 
     /** @param kind lock, semaphore or election */

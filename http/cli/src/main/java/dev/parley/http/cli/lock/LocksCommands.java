@@ -1,7 +1,5 @@
 package dev.parley.http.cli.lock;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.ColumnListing;
@@ -20,6 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley locks}. The name is a plural because every word after {@code parley lock} is the name of a lock. */
 public final class LocksCommands {
@@ -54,8 +54,8 @@ public final class LocksCommands {
     }
 
     private static JsonNode row(JsonNode lock, String role, JsonNode client) {
-        ObjectNode row = client.deepCopy();
-        return row.put("name", lock.path("name").asText()).put("role", role);
+        ObjectNode row = (ObjectNode) client.deepCopy();
+        return row.put("name", lock.path("name").asString("")).put("role", role);
     }
 
     private static Listing clients() {
@@ -97,11 +97,12 @@ public final class LocksCommands {
                         get("/v1/semaphores?limit=" + SEMAPHORES_SHOWN_MAX).json();
                 List<String> names = page.path("items")
                         .valueStream()
-                        .map(semaphore -> semaphore.path("name").asText())
+                        .map(semaphore -> semaphore.path("name").asString(""))
                         .toList();
                 if (!names.isEmpty()) {
                     note("semaphores in use: " + String.join(", ", names)
-                            + (page.path("more").asBoolean() ? " and more" : "") + "; --semaphore lists their holders");
+                            + (page.path("more").asBoolean(false) ? " and more" : "")
+                            + "; --semaphore lists their holders");
                 }
             } catch (CommandFailure failure) {
                 note("cannot list the semaphores: " + failure.getMessage());
@@ -162,7 +163,7 @@ public final class LocksCommands {
         public void run() {
             JsonNode grant = acquisition.lock(endpoint, terminal, name, limit, lease);
             LockAcquisition.overlapWarning(grant).ifPresent(this::note);
-            print(grant, grant.path("token").asText());
+            print(grant, grant.path("token").asString(""));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.members;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
@@ -9,6 +8,7 @@ import dev.parley.http.message.Percent;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley members}: the registered nodes. */
 public final class MembersCommands {
@@ -44,9 +44,9 @@ public final class MembersCommands {
         private static String line(JsonNode member) {
             return String.format(
                     "%-16s %-10s %s",
-                    member.path("id").asText(),
-                    member.path("state").asText("-"),
-                    member.path("url").asText());
+                    member.path("id").asString(""),
+                    member.path("state").asString("-"),
+                    member.path("url").asString(""));
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -17,6 +15,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley process}: singletons and other processes. */
 public final class ProcessCommands {
@@ -47,11 +47,11 @@ public final class ProcessCommands {
     private static String line(JsonNode process) {
         return String.format(
                 "%-24s %-16s %-9s %-16s %s",
-                process.path("name").asText(),
-                process.path("kind").asText(),
-                process.path("state").asText(),
-                process.path("node").asText("-"),
-                process.path("token").asText("-"));
+                process.path("name").asString(""),
+                process.path("kind").asString(""),
+                process.path("state").asString(""),
+                process.path("node").asString("-"),
+                process.path("token").asString("-"));
     }
 
     @Command(
@@ -76,8 +76,8 @@ public final class ProcessCommands {
                 NodeAnswer reply = get("/v1/processes?limit=1000" + after);
                 print(reply, "items", processes);
                 JsonNode page = reply.json();
-                after = page.path("more").asBoolean()
-                        ? "&after=" + Percent.encode(page.path("next").asText())
+                after = page.path("more").asBoolean(false)
+                        ? "&after=" + Percent.encode(page.path("next").asString(""))
                         : "";
             } while (!after.isEmpty());
         }

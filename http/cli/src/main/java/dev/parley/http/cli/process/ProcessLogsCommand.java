@@ -39,13 +39,13 @@ public final class ProcessLogsCommand extends AskingCommand {
         String path = "/v1/processes/" + Percent.encodeName(name) + "/logs?lines=" + lines
                 + (node.isEmpty() ? "" : "&node=" + Percent.encode(node))
                 + (follow ? "" : "&follow=false");
-        Listing output = Listing.lines(line -> line.path("text").asText(), "at", "stream", "text");
+        Listing output = Listing.lines(line -> line.path("text").asString(""), "at", "stream", "text");
         ServerSentEvents.read(endpoint, terminal, path, Long.MAX_VALUE, line -> {
             if (form.isJson() || form.isTable()) {
                 print(List.of(line), output);
             } else {
                 // A program's output keeps its colors.
-                terminal.rawOut().println(line.path("text").asText());
+                terminal.rawOut().println(line.path("text").asString(""));
             }
         });
     }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.output.WaitNotice;
@@ -13,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley process run}: runs a cron job outside its schedule. */
 @Command(name = "run", description = "Runs a cron job now, or as soon as its current run has ended.")
@@ -38,7 +38,7 @@ final class ProcessRunCommand extends AskingCommand {
         post(path + ":run");
         JsonNode run = awaitEnd(path, earlier);
         String result = Fields.cell(run.path("result"));
-        if (!run.path("state").asText().equals("done")) {
+        if (!run.path("state").asString("").equals("done")) {
             throw new CommandFailure(ExitCode.FAILED, "the run of " + name + " failed: " + result);
         }
         print(run, "the run of " + name + " succeeded: " + result);
@@ -50,19 +50,19 @@ final class ProcessRunCommand extends AskingCommand {
         try (var notice = WaitNotice.start(terminal, "the run of " + name + " to end")) {
             while (true) {
                 JsonNode job = get(path).json();
-                boolean isQueued = job.path("run_requested").asBoolean();
+                boolean isQueued = job.path("run_requested").asBoolean(false);
                 if (!isQueued) {
                     JsonNode run = job.path("runs")
                             .valueStream()
-                            .filter(each -> each.path("manual").asBoolean() && !earlier.contains(each.path("at")))
+                            .filter(each -> each.path("manual").asBoolean(false) && !earlier.contains(each.path("at")))
                             .findFirst()
                             .orElseThrow(
                                     () -> undetermined("the run was cancelled, or is no longer in the job's history"));
-                    if (!run.path("state").asText().equals("started")) {
+                    if (!run.path("state").asString("").equals("started")) {
                         return run;
                     }
                 }
-                String state = job.path("state").asText();
+                String state = job.path("state").asString("");
                 if (state.equals("stopped") || state.equals("failed") || job.has("reason")) {
                     throw undetermined("the job's state is " + state + ", and the run "
                             + (isQueued ? "remains requested" : "was interrupted"));

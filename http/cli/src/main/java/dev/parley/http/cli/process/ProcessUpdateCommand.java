@@ -1,7 +1,5 @@
 package dev.parley.http.cli.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.message.Percent;
@@ -11,6 +9,8 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley process update}: reads a specification, merges the changes into it, and writes it back unless it has changed meanwhile. */
 @Command(
@@ -48,7 +48,7 @@ final class ProcessUpdateCommand extends AskingCommand {
                 body.set("arguments", merge(body.path("arguments"), changedArguments));
             }
             Map<String, String> headers = new HashMap<>(JSON);
-            headers.put("If-Match", "\"" + process.path("revision").asLong() + "\"");
+            headers.put("If-Match", "\"" + process.path("revision").asLong(0) + "\"");
             try {
                 print(
                         ask("POST", path + ":update", body.toString().getBytes(StandardCharsets.UTF_8), headers),

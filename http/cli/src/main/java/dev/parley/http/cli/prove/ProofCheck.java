@@ -1,6 +1,5 @@
 package dev.parley.http.cli.prove;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.data.Bytes;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks what a node says against what it proves. Nothing is believed but the hashes: an answer that does not add up is a
@@ -95,7 +95,7 @@ final class ProofCheck {
 
     private static Hash hash(JsonNode hex) {
         try {
-            return Hash.ofHex(hex.asText());
+            return Hash.ofHex(hex.asString(""));
         } catch (IllegalArgumentException malformed) {
             throw notProven("the proof is malformed");
         }
@@ -103,7 +103,7 @@ final class ProofCheck {
 
     private static byte[] bytes(JsonNode proof, String field) {
         try {
-            return HexFormat.of().parseHex(proof.path(field).asText());
+            return HexFormat.of().parseHex(proof.path(field).asString(""));
         } catch (IllegalArgumentException malformed) {
             throw notProven("the proof is malformed");
         }
@@ -111,7 +111,7 @@ final class ProofCheck {
 
     private static long number(JsonNode proof, String field) {
         require(proof.path(field).isIntegralNumber(), "the proof lacks the numeric field " + field);
-        return proof.path(field).asLong();
+        return proof.path(field).asLong(0);
     }
 
     private static void require(boolean holds, String otherwise) {

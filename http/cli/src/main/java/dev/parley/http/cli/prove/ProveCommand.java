@@ -1,6 +1,5 @@
 package dev.parley.http.cli.prove;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.prove.ProofCheck.Root;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -17,6 +16,7 @@ import dev.parley.store.data.Version;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley prove}: checks what a node says of a key, without believing it. */
 @Command(

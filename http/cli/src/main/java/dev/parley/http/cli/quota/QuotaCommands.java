@@ -1,7 +1,5 @@
 package dev.parley.http.cli.quota;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
@@ -14,6 +12,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley quota}: how much may be stored under keys that begin alike. */
 public final class QuotaCommands {
@@ -74,15 +74,15 @@ public final class QuotaCommands {
         private static String line(JsonNode quota) {
             return String.format(
                     "%-16s %s, %s%s",
-                    quota.path("name").asText(),
+                    quota.path("name").asString(""),
                     used(quota, "keys"),
                     used(quota, "bytes"),
-                    quota.path("counting").asBoolean() ? ", still counting" : "");
+                    quota.path("counting").asBoolean(false) ? ", still counting" : "");
         }
 
         private static String used(JsonNode quota, String what) {
-            String used = quota.path(what + "_used").asText();
-            return (quota.has(what) ? used + " of " + quota.path(what).asText() : used) + " " + what;
+            String used = quota.path(what + "_used").asString("");
+            return (quota.has(what) ? used + " of " + quota.path(what).asString("") : used) + " " + what;
         }
     }
 

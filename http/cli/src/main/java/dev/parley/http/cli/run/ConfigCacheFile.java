@@ -1,7 +1,5 @@
 package dev.parley.http.cli.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.FileFailure;
@@ -13,6 +11,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The last stable configuration, stored as the node answered it, so that it is still usable when the options of {@code run} change. A
@@ -56,7 +57,7 @@ final class ConfigCacheFile {
             return Endpoint.JSON.readTree(Files.readString(rejectionsFile()));
         } catch (NoSuchFileException none) {
             return MissingNode.getInstance();
-        } catch (IOException unusable) {
+        } catch (IOException | JacksonException unusable) {
             log.accept("ignoring " + rejectionsFile() + ", which is damaged or unreadable");
             return MissingNode.getInstance();
         }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.RequestTimeouts;
 import dev.parley.client.instance.InstanceSource;
@@ -16,6 +14,8 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Sends the requests of the session of {@code run}, parses the responses, and logs outages. */
 final class ConfigFeed implements InstanceSource<ProgramConfig> {

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.client.failover.Failover;
 import dev.parley.client.instance.InstanceSession;
 import dev.parley.http.cli.run.RunAction.BeginTurn;
@@ -27,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Feeds events to the {@link RunStateMachine}, and carries out its actions. */
 final class RunLoop implements AutoCloseable {

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.http.cli.access.RestartSemaphore;
 import dev.parley.http.cli.run.TurnPolicy.QueueState;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The requests for a service's turns. A place in the queue is a claim on the service's semaphore, under a lease of its own. A failure is a
@@ -44,7 +44,7 @@ final class TurnQueue {
         // The node responds at once, and keeps the place for as long as the lease lasts.
         var request = ClientRequest.post("/v1/semaphores/" + name, claim).with("Prefer", "respond-async, wait=0");
         try {
-            return Optional.of(nodes.send(request, TIMEOUT).json().path("lease").asText());
+            return Optional.of(nodes.send(request, TIMEOUT).json().path("lease").asString(""));
         } catch (CommandFailure failure) {
             if (failure.type().equals("limit-reached")) {
                 return Optional.empty();
@@ -78,7 +78,7 @@ final class TurnQueue {
                 .path("holders")
                 .valueStream()
                 .collect(Collectors.toMap(
-                        TurnQueue::token, holder -> holder.path("owner").asText()));
+                        TurnQueue::token, holder -> holder.path("owner").asString("")));
         Set<Long> holders =
                 semaphore.path("holders").valueStream().map(TurnQueue::token).collect(Collectors.toSet());
         List<String> waiting = leases(semaphore.path("waiting"));
@@ -115,10 +115,12 @@ final class TurnQueue {
     }
 
     private static long token(JsonNode holder) {
-        return holder.path("token").asLong();
+        return holder.path("token").asLong(0);
     }
 
     private static List<String> leases(JsonNode claims) {
-        return claims.valueStream().map(claim -> claim.path("lease").asText()).toList();
+        return claims.valueStream()
+                .map(claim -> claim.path("lease").asString(""))
+                .toList();
     }
 }

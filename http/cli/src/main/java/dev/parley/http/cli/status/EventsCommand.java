@@ -1,6 +1,5 @@
 package dev.parley.http.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.output.ColumnListing;
 import dev.parley.http.cli.shared.output.Listing;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley events}: what has happened in the cluster and on the node that is asked. */
 @Command(
@@ -54,7 +54,7 @@ public final class EventsCommand extends AskingCommand {
             events = page.path("events").valueStream().limit(left).toList();
             print(events, listing);
             left -= events.size();
-            after = "&after=" + Percent.encode(page.path("next").asText());
+            after = "&after=" + Percent.encode(page.path("next").asString(""));
         } while (events.size() == PAGE_SIZE);
     }
 }

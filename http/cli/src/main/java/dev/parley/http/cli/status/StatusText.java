@@ -1,10 +1,10 @@
 package dev.parley.http.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.output.Fields;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** A node's status for people: first whether the node serves, and then only the problems that it has. Does no I/O. */
 final class StatusText {
@@ -13,17 +13,17 @@ final class StatusText {
     /** @param status the response to {@code GET /v1/status} */
     static List<String> lines(JsonNode status) {
         // A node without a quorum only remembers its role and the live voters.
-        boolean hasQuorum = status.at("/zookeeper/state").asText().equals("connected");
-        boolean isReady = hasQuorum && status.path("ready").asBoolean() && !status.has("problem");
-        String role = isReady ? ", " + status.path("role").asText() : "";
+        boolean hasQuorum = status.at("/zookeeper/state").asString("").equals("connected");
+        boolean isReady = hasQuorum && status.path("ready").asBoolean(false) && !status.has("problem");
+        String role = isReady ? ", " + status.path("role").asString("") : "";
         List<String> problems = problems(status);
 
         List<String> lines = new ArrayList<>();
         lines.add(line("state", isReady ? readyState(status) : unreadyState(status, hasQuorum)));
-        lines.add(line("node", status.path("node").asText() + role + ", up for " + uptime(status)));
-        lines.add(line("cluster", status.path("cluster").asText()));
+        lines.add(line("node", status.path("node").asString("") + role + ", up for " + uptime(status)));
+        lines.add(line("cluster", status.path("cluster").asString("")));
         lines.add(line("voters", voters(status, hasQuorum)));
-        lines.add(line("revision", status.path("revision").asText() + (isReady ? "" : ", possibly out of date")));
+        lines.add(line("revision", status.path("revision").asString("") + (isReady ? "" : ", possibly out of date")));
         lines.add(line("version", version(status)));
         problems.forEach(problem -> lines.add(line("problem", problem)));
         boolean isSound =
@@ -38,7 +38,9 @@ final class StatusText {
     }
 
     private static String readyState(JsonNode status) {
-        return status.has("disk") || status.path("log_full").asBoolean() ? "ready, but writes are refused" : "ready";
+        return status.has("disk") || status.path("log_full").asBoolean(false)
+                ? "ready, but writes are refused"
+                : "ready";
     }
 
     private static String unreadyState(JsonNode status, boolean hasQuorum) {
@@ -49,14 +51,16 @@ final class StatusText {
     private static String voters(JsonNode status, boolean hasQuorum) {
         JsonNode voters = status.path("voters");
         if (!voters.isObject()) {
-            return status.at("/zookeeper/mode").asText().equals("external") ? "in an external ZooKeeper" : "unknown";
+            return status.at("/zookeeper/mode").asString("").equals("external")
+                    ? "in an external ZooKeeper"
+                    : "unknown";
         }
-        int total = voters.path("total").asInt();
+        int total = voters.path("total").asInt(0);
         if (!hasQuorum) {
             return total + ", of which a quorum needs " + (total / 2 + 1);
         }
-        int tolerated = voters.path("failures_tolerated").asInt();
-        return voters.path("live").asInt() + " of " + total + " up"
+        int tolerated = voters.path("failures_tolerated").asInt(0);
+        return voters.path("live").asInt(0) + " of " + total + " up"
                 + (voters.path("missing").isEmpty() ? "" : " (missing: " + Fields.cell(voters.path("missing")) + ")")
                 + "; the cluster tolerates "
                 + (tolerated == 0 ? "no failure" : tolerated == 1 ? "1 failure" : tolerated + " failures");
@@ -64,11 +68,11 @@ final class StatusText {
 
     private static String version(JsonNode status) {
         JsonNode held = status.path("format_level_max");
-        return status.path("version").asText() + (held.isMissingNode() ? "" : ", held at format level " + held);
+        return status.path("version").asString("") + (held.isMissingNode() ? "" : ", held at format level " + held);
     }
 
     private static String uptime(JsonNode status) {
-        Duration up = Duration.ofSeconds(status.path("uptime_seconds").asLong());
+        Duration up = Duration.ofSeconds(status.path("uptime_seconds").asLong(0));
         if (up.toDays() > 0) {
             return up.toDays() + " d " + up.toHoursPart() + " h";
         }
@@ -81,10 +85,10 @@ final class StatusText {
     private static List<String> problems(JsonNode status) {
         List<String> problems = new ArrayList<>();
         if (status.has("problem")) {
-            problems.add("the store has stopped: " + status.path("problem").asText());
+            problems.add("the store has stopped: " + status.path("problem").asString(""));
         }
         if (status.has("waiting_for")) {
-            problems.add("the node is waiting: " + status.path("waiting_for").asText());
+            problems.add("the node is waiting: " + status.path("waiting_for").asString(""));
         }
         if (status.has("history_conflicts")) {
             problems.add("this node's history conflicts with that of another node");
@@ -93,23 +97,23 @@ final class StatusText {
             JsonNode rebuild = status.path("rebuild");
             problems.add((rebuild.has("from")
                             ? "the node is copying the tables of "
-                                    + rebuild.path("from").asText()
+                                    + rebuild.path("from").asString("")
                             : "the node needs the tables of another node")
-                    + ": " + rebuild.path("why").asText());
+                    + ": " + rebuild.path("why").asString(""));
         }
-        if (status.path("log_full").asBoolean()) {
+        if (status.path("log_full").asBoolean(false)) {
             problems.add("the log is full");
         }
         if (status.has("disk")) {
-            problems.add("the disk of " + status.at("/disk/directory").asText() + " has only "
-                    + (status.at("/disk/free_bytes").asLong() >> 20) + " MiB free");
+            problems.add("the disk of " + status.at("/disk/directory").asString("") + " has only "
+                    + (status.at("/disk/free_bytes").asLong(0) >> 20) + " MiB free");
         }
-        String disk = status.at("/disk_io/state").asText("working");
+        String disk = status.at("/disk_io/state").asString("working");
         if (!disk.equals("working")) {
             problems.add(disk.equals("slow") ? "the disk is slow" : "the disk has stalled");
         }
         status.path("failures")
-                .forEach(failure -> problems.add(failure.path("what").asText()));
+                .forEach(failure -> problems.add(failure.path("what").asString("")));
         if (!status.path("trim_held_by").isEmpty()) {
             problems.add("lagging nodes keep the log from being trimmed: " + Fields.cell(status.path("trim_held_by")));
         }

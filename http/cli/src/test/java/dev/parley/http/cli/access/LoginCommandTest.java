@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.signin.SignInCluster;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.AccessFile;
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 final class LoginCommandTest {
     @AutoClose
@@ -44,7 +44,7 @@ final class LoginCommandTest {
     @Test
     void commandsUseTheSavedTokenUntilLogoutRevokesIt() throws IOException {
         JsonNode login = logIn(first + "," + second);
-        Path file = Path.of(login.path("file").asText());
+        Path file = Path.of(login.path("file").asString());
         String token = AccessFile.firstLine(file);
         assertFalse(login.has("token"));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
@@ -69,12 +69,12 @@ final class LoginCommandTest {
 
     @Test
     void anEndedSessionAsksForANewLoginAndAFailedLogoutKeepsTheToken() throws IOException {
-        cluster.asRoot("DELETE", "/v1/access/tokens/" + logIn(first).path("id").asText(), "");
+        cluster.asRoot("DELETE", "/v1/access/tokens/" + logIn(first).path("id").asString(), "");
         run("kv put orders/a 1").assertFails(ExitCode.FAILED, "run parley login");
         logIn(first);
         run("kv put orders/a 1").output();
 
-        Path file = Path.of(logIn(second).path("file").asText());
+        Path file = Path.of(logIn(second).path("file").asString());
         cluster.second.close();
         run("logout --endpoint " + second).assertFails(ExitCode.UNAVAILABLE, "run parley logout again");
         assertTrue(Files.exists(file));
@@ -85,11 +85,11 @@ final class LoginCommandTest {
         try (var unaware = new SignInCluster()) {
             String lagging = "127.0.0.1:" + unaware.first.port();
             String token = AccessFile.firstLine(
-                    Path.of(logIn(first + "," + lagging).path("file").asText()));
+                    Path.of(logIn(first + "," + lagging).path("file").asString()));
             run("logout --endpoint " + lagging + "," + first).output();
             assertEquals(401, cluster.first.get("/v1/access", token).status());
 
-            String id = logIn(first + "," + lagging).path("id").asText();
+            String id = logIn(first + "," + lagging).path("id").asString();
             CommandRun unconfirmed = run("logout --endpoint " + lagging);
             unconfirmed.output();
             assertTrue(unconfirmed.errors().contains("parley token remove " + id), unconfirmed::errors);

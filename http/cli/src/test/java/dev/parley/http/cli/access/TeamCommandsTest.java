@@ -224,7 +224,7 @@ final class TeamCommandsTest {
                 server.get("/v1/ledgers/parley.audit/entries?key=user/bob", token)
                         .json()
                         .at("/items/0/value")
-                        .asText());
+                        .asString());
         try (StateView view = server.node().replica().view().orElseThrow()) {
             assertTrue(ClusterEvents.from(view, 0)
                     .getLast()

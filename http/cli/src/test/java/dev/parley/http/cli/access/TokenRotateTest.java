@@ -50,7 +50,7 @@ final class TokenRotateTest {
                     server.post("/v1/access/tokens", "{\"user\":\"bob\"}")
                             .json()
                             .path("token")
-                            .asText());
+                            .asString());
             Path copy = Files.copy(file, directory.resolve("copy.access"));
             String former = AccessFile.firstLine(file);
             assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
@@ -62,7 +62,7 @@ final class TokenRotateTest {
             String next = AccessFile.firstLine(file);
             assertNotEquals(former, next);
             assertEquals(
-                    "bob", server.get("/v1/access", next).json().path("user").asText());
+                    "bob", server.get("/v1/access", next).json().path("user").asString());
             await().until(() -> server.get("/v1/kv/a", former).status() == 401);
             assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
 

@@ -3,12 +3,6 @@ package dev.parley.http.cli.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.api.config.RandomChange;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.Scalar;
@@ -31,6 +25,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Over random layers, a command gives a service exactly the intended change and stays quiet, or it warns. */
 @Tag("slow")
@@ -79,7 +79,7 @@ final class CommandWarningsPropertyTest {
             JsonNode former = before.get(name);
             JsonNode value = former.isBoolean()
                     ? BooleanNode.valueOf(!former.asBoolean())
-                    : former.isNumber() ? IntNode.valueOf(-1) : TextNode.valueOf("new");
+                    : former.isNumber() ? IntNode.valueOf(-1) : StringNode.valueOf("new");
             Map<String, JsonNode> intended = new TreeMap<>(before);
             intended.put(name, value);
 
@@ -103,7 +103,7 @@ final class CommandWarningsPropertyTest {
             if (change.path().endsWith(" ")) {
                 continue; // A test's command line cannot express such an argument.
             }
-            ObjectNode setUp = change.setUp(server.get("/v1/config").json()::fieldNames);
+            ObjectNode setUp = change.setUp(server.get("/v1/config").json().propertyNames());
             assertEquals(
                     200, server.post("/v1/config-releases", setUp.toString()).status());
             var before = RandomChange.read(target -> server.get(target).json());
@@ -158,8 +158,8 @@ final class CommandWarningsPropertyTest {
                 yield "config promote shop --from staging --to prod " + name;
             }
             case YAML -> apply("a.yml", name.replace(".", ":\n  ") + ": " + value);
-            case PROPERTIES -> apply("a.properties", name + "=" + value.asText());
-            case ENV -> apply("a.env", LineForms.variableName(name) + "=" + value.asText());
+            case PROPERTIES -> apply("a.properties", name + "=" + value.asString(""));
+            case ENV -> apply("a.env", LineForms.variableName(name) + "=" + value.asString(""));
         };
     }
 
@@ -228,7 +228,7 @@ final class CommandWarningsPropertyTest {
         Map<String, String> variables = new TreeMap<>();
         values.forEach((name, own) -> {
             JsonNode value = values.getOrDefault(LineForms.variableName(name), own);
-            variables.put(LineForms.variableName(name), value.isBoolean() ? "boolean " + value : value.asText());
+            variables.put(LineForms.variableName(name), value.isBoolean() ? "boolean " + value : value.asString(""));
         });
         return variables;
     }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.cli.Main;
 import dev.parley.http.cli.fixture.CannedNode;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The commands for layers and secrets, run in this process against one node. */
 final class ConfigCommandsTest {
@@ -83,7 +83,7 @@ final class ConfigCommandsTest {
         return server.get("/v1/config-apps/orders?profiles=prod&secrets=open")
                 .json()
                 .path(name)
-                .asText();
+                .asString("");
     }
 
     @Test
@@ -172,7 +172,7 @@ final class ConfigCommandsTest {
         withKeys(List.of(newKey), node -> {
             assertEquals(
                     oldId,
-                    node.get("/v1/health").json().at("/secrets/missing_keys/0").asText());
+                    node.get("/v1/health").json().at("/secrets/missing_keys/0").asString());
             assertEquals(ExitCode.FAILED, run("doctor", new byte[0]));
             assertTrue(out.toString(StandardCharsets.UTF_8).contains("lacks the key " + oldId), out::toString);
             assertTrue(printed("config secrets").contains("unopenable"));
@@ -187,9 +187,9 @@ final class ConfigCommandsTest {
         });
         withKeys(List.of(newKey), node -> {
             assertEquals(
-                    "0", node.get("/v1/health").json().at("/secrets/unopenable").asText());
+                    "0", node.get("/v1/health").json().at("/secrets/unopenable").asString());
             assertEquals(
-                    "x", node.get("/spring/orders-prod.json").json().path("pin").asText());
+                    "x", node.get("/spring/orders-prod.json").json().path("pin").asString());
         });
     }
 
@@ -252,6 +252,6 @@ final class ConfigCommandsTest {
         }
         JsonNode permissions =
                 server.get("/v1/access/roles/app-orders.prod").json().path("permissions");
-        assertEquals(expected, permissions.valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+        assertEquals(expected, permissions.valueStream().map(JsonNode::asString).collect(Collectors.toSet()));
     }
 }

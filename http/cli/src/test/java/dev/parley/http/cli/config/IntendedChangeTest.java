@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.fixture.CannedNode;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.fixture.ProtectedNode;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Commands store what their user meant, or say what they did instead. */
 @Tag("slow")
@@ -72,8 +72,8 @@ final class IntendedChangeTest {
         assertEquals("", errors("dev", "config set orders/prod/sources[1].url --string c"));
 
         JsonNode sources = Endpoint.JSON.readTree(admin("config get orders/prod/sources"));
-        assertEquals(List.of("a", "c"), sources.findValuesAsText("url"));
-        assertTrue(sources.at("/0/password").asText().startsWith("parley-sealed:"), sources::toString);
+        assertEquals(List.of("a", "c"), sources.findValuesAsString("url"));
+        assertTrue(sources.at("/0/password").asString().startsWith("parley-sealed:"), sources::toString);
         node.run("dev", "config set orders/prod/sources[0].password --string plain")
                 .assertFails(ExitCode.FAILED, "would replace a secret");
     }

@@ -85,7 +85,7 @@ final class KeyRotationTest {
                 node.get("/v1/health", cluster.header("admin"))
                         .json()
                         .at("/secrets/keys/0")
-                        .asText());
+                        .asString());
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.parley.http.cli.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.IntNode;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.data.Bytes;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.IntNode;
 
 final class ListElementEditTest {
     @ParameterizedTest

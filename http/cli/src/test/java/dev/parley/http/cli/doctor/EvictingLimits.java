@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.command.ConfigScope;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** For each limit that drops older items, one user overfills it after two others have stored an item each, and these items must stay. */
 final class EvictingLimits {
@@ -144,7 +144,7 @@ final class EvictingLimits {
             String id = node.done(user, create.replace("$name", user + node.revision()))
                     .json()
                     .required("id")
-                    .asText();
+                    .asString();
             node.done(user, "POST " + path + "/" + id + end);
             return "GET " + path + "/" + id;
         };
@@ -155,7 +155,7 @@ final class EvictingLimits {
 
         kept.forEach(read -> node.done(ROOT, read));
         assertEquals(404, node.send(ROOT, flood.getFirst()).status());
-        assertEquals(GREEDY, node.usage(limit).at("/holders/0/user").asText());
+        assertEquals(GREEDY, node.usage(limit).at("/holders/0/user").asString());
         assertEquals("", node.warning(limit));
     }
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.store.data.CountedLimit;
 import java.util.ArrayDeque;
@@ -17,6 +16,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Lets one user take all that a limit gives, and checks the refusals, the other users, the warning and its remedy. In the requests,
@@ -79,7 +79,7 @@ record RefusingLimit(
         for (HttpReply reply = node.send(user, request(create, node, user, number));
                 reply.status() < 300;
                 reply = node.send(user, request(create, node, user, number))) {
-            String id = remove.contains("$id") ? reply.json().required("id").asText() : "";
+            String id = remove.contains("$id") ? reply.json().required("id").asString() : "";
             removals.add(request(remove, node, user, number++).replace("$id", id));
             assertTrue(removals.size() <= limit.ceiling(), "the limit refuses nothing");
         }
@@ -88,9 +88,9 @@ record RefusingLimit(
         assertEquals(409, refusal.status(), refusal::toString);
         JsonNode problem = refusal.json();
         String name = limit == CountedLimit.OPEN_REVIEWS ? "open-reviews-per-author" : limit.text();
-        assertEquals(name, problem.path("limit").asText(), refusal::body);
-        assertEquals(exhausted, problem.path("exhausted").asText(), refusal::body);
-        assertTrue(problem.path("detail").asText().contains(exhausted), refusal::body);
+        assertEquals(name, problem.path("limit").asString(), refusal::body);
+        assertEquals(exhausted, problem.path("exhausted").asString(), refusal::body);
+        assertTrue(problem.path("detail").asString().contains(exhausted), refusal::body);
         for (String other : List.of(GREEDY, MODEST, ROOT)) {
             assertFalse(!other.equals(user) && refusal.body().contains(other), refusal::body);
         }

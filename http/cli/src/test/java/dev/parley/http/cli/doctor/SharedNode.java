@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.ProcessHost;
 import dev.parley.coordination.process.kind.InstalledKinds;
@@ -36,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** An in-memory node that enforces access control. {@link #GREEDY} and {@link #MODEST} may do nearly everything, but are not root. */
 final class SharedNode implements AutoCloseable {
@@ -96,7 +96,7 @@ final class SharedNode implements AutoCloseable {
     private void addCredential(String user, HttpReply created) {
         credentials.put(
                 user,
-                "Authorization: Bearer " + created.json().required("token").asText());
+                "Authorization: Bearer " + created.json().required("token").asString());
     }
 
     /** An address of this node that a hook may call. */
@@ -175,7 +175,7 @@ final class SharedNode implements AutoCloseable {
         JsonNode load = done(ROOT, "GET /v1/load").json();
         return Stream.of("limits", "evicting_limits")
                 .flatMap(field -> load.path(field).valueStream())
-                .filter(usage -> usage.path("limit").asText().equals(limit.text()))
+                .filter(usage -> usage.path("limit").asString().equals(limit.text()))
                 .findFirst()
                 .orElseThrow();
     }
@@ -188,7 +188,7 @@ final class SharedNode implements AutoCloseable {
         return usage(limit)
                 .required("holders")
                 .valueStream()
-                .filter(holder -> holder.path("user").asText().equals(user))
+                .filter(holder -> holder.path("user").asString().equals(user))
                 .mapToLong(holder -> holder.path("used").asLong())
                 .sum();
     }
@@ -213,9 +213,9 @@ final class SharedNode implements AutoCloseable {
         assertFalse(findings.isEmpty(), () -> doctor.outputSoFar() + doctor.errors());
         return findings.stream()
                 .filter(finding ->
-                        finding.path("what").asText().matches(".* uses \\d+ of \\d+ " + limit.text() + "(;.*)?"))
-                .map(finding -> finding.path("what").asText() + "\n"
-                        + finding.path("remedy").asText())
+                        finding.path("what").asString().matches(".* uses \\d+ of \\d+ " + limit.text() + "(;.*)?"))
+                .map(finding -> finding.path("what").asString() + "\n"
+                        + finding.path("remedy").asString())
                 .findFirst()
                 .orElse("");
     }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.kubernetes.ChartRelease.RestoreSource;
 import dev.parley.http.cli.kubernetes.ChartRelease.Source;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The decisions of the chart's Jobs. The trial {@code kubelet} runs them against a real API server. */
 final class ChartJobsTest {

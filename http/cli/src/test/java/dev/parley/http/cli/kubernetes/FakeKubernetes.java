@@ -1,12 +1,12 @@
 package dev.parley.http.cli.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.Endpoint;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The objects of one namespace, by kind and name, such as {@code secrets/parley-key}. */
 final class FakeKubernetes implements JsonApi {
@@ -29,10 +29,10 @@ final class FakeKubernetes implements JsonApi {
             throw new JobFailure("killed");
         }
         if (method.equals("POST")) {
-            ObjectNode object = body.deepCopy();
+            ObjectNode object = (ObjectNode) body.deepCopy();
             object.withObject("/metadata").put("creationTimestamp", now.toString());
             boolean isNew =
-                    objects.putIfAbsent(path + "/" + object.at("/metadata/name").asText(), object) == null;
+                    objects.putIfAbsent(path + "/" + object.at("/metadata/name").asString(), object) == null;
             return new Result(isNew ? 201 : 409, object);
         }
         if (!path.contains("/")) {

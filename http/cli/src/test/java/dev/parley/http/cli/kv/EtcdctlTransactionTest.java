@@ -3,12 +3,12 @@ package dev.parley.http.cli.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Seeded property tests of the parser. */
 final class EtcdctlTransactionTest {
@@ -36,8 +36,8 @@ final class EtcdctlTransactionTest {
             JsonNode transaction = EtcdctlTransaction.parse(text);
 
             for (String place : List.of("/compare/0", "/success/0/put")) {
-                assertEquals(key, transaction.at(place + "/key").asText(), text);
-                assertEquals(value, transaction.at(place + "/value").asText(), text);
+                assertEquals(key, transaction.at(place + "/key").asString(), text);
+                assertEquals(value, transaction.at(place + "/value").asString(), text);
             }
         }
     }

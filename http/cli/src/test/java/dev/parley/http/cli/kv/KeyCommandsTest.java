@@ -231,7 +231,7 @@ final class KeyCommandsTest {
                     secured.post("/v1/access/tokens", "{\"user\":\"bob\"}")
                             .json()
                             .path("token")
-                            .asText());
+                            .asString());
             secured.put("/v1/access", "{\"mode\":\"enforce\"}");
             await().atMost(CommandRun.TIMEOUT)
                     .until(() -> secured.get("/v1/status").status() == 401);

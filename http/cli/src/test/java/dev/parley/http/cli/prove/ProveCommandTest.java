@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.Main;
 import dev.parley.http.cli.prove.ProofCheck.Root;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -26,6 +24,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 final class ProveCommandTest {
     private final LocalNode node = new LocalNode();
@@ -105,7 +105,7 @@ final class ProveCommandTest {
             if (value.isNumber()) {
                 changed.put(field, value.asLong() + 1);
             } else {
-                changed.put(field, flipped(value.asText()));
+                changed.put(field, flipped(value.asString("")));
             }
             assertThrows(CommandFailure.class, () -> ProofCheck.inclusion("k0", honest, changed), field);
             changed.remove(field);
@@ -113,7 +113,7 @@ final class ProveCommandTest {
         }
         for (int i = 0; i < proof.get("path").size(); i++) {
             ObjectNode changed = proof.deepCopy();
-            changed.withArray("path").set(i, flipped(proof.get("path").get(i).asText()));
+            changed.withArray("path").set(i, flipped(proof.get("path").get(i).asString("")));
             assertThrows(CommandFailure.class, () -> ProofCheck.inclusion("k0", honest, changed));
         }
     }

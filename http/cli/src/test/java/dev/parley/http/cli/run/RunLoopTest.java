@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -48,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Real programs under {@code run}, against a node in this JVM. Each test has an application of its own. */
 @Tag("slow")
@@ -113,7 +113,7 @@ final class RunLoopTest {
 
         JsonNode stopped =
                 await(() -> server.get(fatal).json(), json -> state(json).equals("stopped"));
-        String reason = stopped.path("reason").asText();
+        String reason = stopped.path("reason").asString();
         assertTrue(reason.matches("web-1 rejected it: exit code 1 after \\d+\\.\\d s"), reason);
         awaitReport("web-1", "orders/prod/", "applied", 0);
         await(() -> lines("web-1"), List.of("20", "20", "5000", "20")::equals);
@@ -251,7 +251,7 @@ final class RunLoopTest {
         await(() -> lines("t"), List.of("20")::equals);
         assertEquals("running", state(server.get(rollout).json()));
         assertEquals(
-                "rejected", server.get(rollout).json().at("/reports/0/status").asText());
+                "rejected", server.get(rollout).json().at("/reports/0/status").asString());
     }
 
     @Test
@@ -280,7 +280,7 @@ final class RunLoopTest {
         runServer(node(), "cut", "--instance", "c,zone=a", "--cache", cache);
 
         await(
-                () -> server.get(rollout).json().path("reason").asText(),
+                () -> server.get(rollout).json().path("reason").asString(),
                 reason -> reason.startsWith("c rejected it: exit code 3"));
         await(() -> lines("c"), List.of("20")::equals);
     }
@@ -348,7 +348,7 @@ final class RunLoopTest {
 
         JsonNode report = awaitReport("v", "gone/prod/", "rejected", delete("gone/prod/db/pool"));
 
-        assertEquals("the service has no entries left", report.path("reason").asText());
+        assertEquals("the service has no entries left", report.path("reason").asString());
         assertTrue(run.log.toString().contains("the program keeps its configuration"), run.log.toString());
         assertEquals(List.of("DB_POOL='20'"), lines("app.env"));
         assertEquals(2, lines("starts").size());
@@ -412,7 +412,7 @@ final class RunLoopTest {
 
         JsonNode rejected = awaitReport("ur", "url/prod/", "rejected", set("url/prod/db/pool", "40"));
 
-        assertTrue(rejected.path("reason").asText().startsWith("--reload: HTTP 500 after "), rejected.toString());
+        assertTrue(rejected.path("reason").asString().startsWith("--reload: HTTP 500 after "), rejected.toString());
         assertEquals(List.of("GET /up", "POST /load", "GET /up", "POST /load"), requests);
     }
 
@@ -454,7 +454,7 @@ final class RunLoopTest {
         awaitReport("p", "proxy/prod/", "applied", 0);
 
         JsonNode rejected = awaitReport("p", "proxy/prod/", "rejected", set("proxy/prod/port", "\"bad\""));
-        assertTrue(rejected.path("reason").asText().startsWith("--check: exit code 1 after "), rejected.toString());
+        assertTrue(rejected.path("reason").asString().startsWith("--check: exit code 1 after "), rejected.toString());
         assertEquals(List.of("PORT='1'"), lines("app.env"));
         awaitReport("p", "proxy/prod/", "applied", set("proxy/prod/port", "2"));
 
@@ -477,7 +477,7 @@ final class RunLoopTest {
         JsonNode rejected = awaitReport("s", "spring/prod/", "rejected", set("spring/prod/db/pool", "\"many\""));
         awaitReport("s", "spring/prod/", "applied", set("spring/prod/db/pool", "20"));
 
-        assertTrue(rejected.path("reason").asText().startsWith("--reload: exit code 22 after "), rejected.toString());
+        assertTrue(rejected.path("reason").asString().startsWith("--reload: exit code 22 after "), rejected.toString());
         assertEquals(List.of("many", "20"), lines("reloads"));
         await(() -> lines("starts"), List.of("none")::equals);
     }
@@ -616,11 +616,11 @@ final class RunLoopTest {
     }
 
     private static void awaitStatus(String rollout, String status) {
-        await(() -> server.get(rollout).json().at("/reports/0/status").asText(), status::equals);
+        await(() -> server.get(rollout).json().at("/reports/0/status").asString(), status::equals);
     }
 
     private static String state(JsonNode rollout) {
-        return rollout.path("state").asText();
+        return rollout.path("state").asString();
     }
 
     private static JsonNode awaitReport(String client, String prefix, String status, long revisionMin) {
@@ -628,7 +628,7 @@ final class RunLoopTest {
                 () -> server.get("/v1/config-acks?client=" + client + "&prefix=" + prefix)
                         .json()
                         .at("/items/0"),
-                report -> report.path("status").asText().equals(status)
+                report -> report.path("status").asString().equals(status)
                         && report.path("revision").asLong() >= revisionMin);
     }
 

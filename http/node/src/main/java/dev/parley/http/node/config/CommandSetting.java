@@ -1,16 +1,15 @@
 package dev.parley.http.node.config;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.parley.coordination.process.command.AllowedCommand;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A command as one text: {@code name=["program","argument"]}. In a file it is an entry of a mapping. */
 final class CommandSetting {
@@ -20,9 +19,7 @@ final class CommandSetting {
 
     /** Made when there is a command: most nodes have none, and read their settings before they do anything else. */
     private static final class Json {
-        private static final ObjectMapper MAPPER = JsonMapper.builder()
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                .build();
+        private static final ObjectMapper MAPPER = new JsonMapper();
     }
 
     /** The entries of the mapping as one list of commands; everything else as it is. */
@@ -48,15 +45,15 @@ final class CommandSetting {
             JsonNode list = Json.MAPPER.readTree(text.substring(equals + 1));
             List<String> line = new ArrayList<>();
             for (JsonNode each : list) {
-                if (!each.isTextual()) {
+                if (!each.isString()) {
                     return Optional.empty();
                 }
-                line.add(each.textValue());
+                line.add(each.stringValue());
             }
             return list.isArray() && AllowedCommand.malformation(line).isEmpty()
                     ? Optional.of(new AllowedCommand(text.substring(0, equals), line))
                     : Optional.empty();
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             return Optional.empty();
         }
     }

@@ -133,11 +133,11 @@ public final class DigestWatch {
         if (!(ask.apply(member.url(), Question.FRESHNESS) instanceof PeerClient.Reply.Answer(var content))) {
             return false;
         }
-        String log = content.path("log").asText();
-        return content.path("cluster").asText().equals(cluster)
+        String log = content.path("log").asString("");
+        return content.path("cluster").asString("").equals(cluster)
                 && (log.isEmpty()
                         || replica.log().map(UUID::toString).orElse(log).equals(log))
-                && HistoryReport.decode(content.path("history").asText())
+                && HistoryReport.decode(content.path("history").asString(""))
                         .map(report -> report.sender().node().equals(member.node()))
                         .orElse(false);
     }
@@ -145,7 +145,7 @@ public final class DigestWatch {
     private Optional<String> digest(String url, String query) {
         var question = new Question("/v1/digest?consistency=stale&timeout=2s&" + query, "digest");
         return ask.apply(url, question) instanceof PeerClient.Reply.Answer answer
-                ? Optional.of(answer.content().path("digest").asText())
+                ? Optional.of(answer.content().path("digest").asString(""))
                 : Optional.empty();
     }
 

@@ -1,6 +1,5 @@
 package dev.parley.http.node.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import dev.parley.http.node.runtime.StopSignal;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Whether this is the beginning. Two things are only done then: counting an empty ZooKeeper directory as one that never
@@ -142,7 +142,7 @@ public final class BootstrapCheck {
 
     private static Optional<Set<Integer>> serverIds(JsonNode array) {
         Set<Integer> ids = new HashSet<>();
-        array.forEach(id -> ids.add(id.asInt()));
+        array.forEach(id -> ids.add(id.asInt(0)));
         return array.isArray() ? Optional.of(ids) : Optional.empty();
     }
 
@@ -150,7 +150,7 @@ public final class BootstrapCheck {
         return switch (client.get(peer.url(), PeerClient.Question.FRESHNESS)) {
             case PeerClient.Reply.Answer(var content) -> {
                 var word = new Word(
-                        content.path("cluster").asText(""),
+                        content.path("cluster").asString(""),
                         content.path("follows_log").asBoolean(true),
                         content.path("zookeeper_empty").asBoolean(false),
                         serverIds(content.path("other_servers")),

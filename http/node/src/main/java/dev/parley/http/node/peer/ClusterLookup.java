@@ -82,8 +82,8 @@ public final class ClusterLookup {
             switch (client.get(url, PeerClient.Question.JOIN)) {
                 case PeerClient.Reply.Answer(var content) -> {
                     return new Answer(
-                            content.path("cluster").asText(),
-                            content.path("zookeeper_connect").asText());
+                            content.path("cluster").asString(""),
+                            content.path("zookeeper_connect").asString(""));
                 }
                 case PeerClient.Reply.Forbidden() ->
                     throw new StartFailure("the node at " + url

@@ -1,6 +1,5 @@
 package dev.parley.http.node.peer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.failure.ConnectionFailures;
 import dev.parley.coordination.failure.FailedConnection.Port;
 import dev.parley.coordination.failure.FailureCause;
@@ -20,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Asks another node of the cluster. */
 public final class PeerClient {

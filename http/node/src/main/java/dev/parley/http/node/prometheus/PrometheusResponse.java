@@ -1,21 +1,22 @@
 package dev.parley.http.node.prometheus;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Ascii;
 import dev.parley.coordination.config.HealthQueries;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.coordination.outgoing.OutgoingAnswer;
 import dev.parley.store.rollout.QueryResult;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Interprets the response to an instant query of Prometheus' HTTP API. Only a complete result in which every sample is 1 passes. */
 final class PrometheusResponse {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new JsonMapper(JsonLimits.factory().build());
     private static final int QUOTE_CHARS_MAX = 300;
     private static final String HINT = "compare with bool, as in errors < bool 0.01";
 
@@ -26,12 +27,12 @@ final class PrometheusResponse {
 
     static QueryResult interpret(OutgoingAnswer answer, String query) {
         JsonNode response = parse(answer.body());
-        if (response.path("status").asText().equals("error")) {
+        if (response.path("status").asString("").equals("error")) {
             return QueryResult.inconclusive("Prometheus reported an error: "
-                    + quote(response.path("error").asText())
+                    + quote(response.path("error").asString(""))
                     + accessAdvice(answer).map("; "::concat).orElse(""));
         }
-        if (!answer.isGood() || !response.path("status").asText().equals("success")) {
+        if (!answer.isGood() || !response.path("status").asString("").equals("success")) {
             String advice = accessAdvice(answer)
                     .orElse(
                             answer.status() >= 500 || answer.status() == 429
@@ -41,13 +42,13 @@ final class PrometheusResponse {
                     + (answer.excerpt().isEmpty() ? "no result" : "\"" + answer.excerpt() + "\"") + "; " + advice);
         }
         JsonNode result = response.at("/data/result");
-        String type = response.at("/data/resultType").asText();
+        String type = response.at("/data/resultType").asString("");
         List<Sample> samples = new ArrayList<>();
         switch (type) {
-            case "scalar" -> samples.add(new Sample("the result", result.path(1).asText()));
+            case "scalar" -> samples.add(new Sample("the result", result.path(1).asString("")));
             case "vector" ->
                 result.forEach(item -> samples.add(new Sample(
-                        series(item.path("metric")), item.at("/value/1").asText("not a number"))));
+                        series(item.path("metric")), item.at("/value/1").asString("not a number"))));
             default -> {
                 return QueryResult.inconclusive(
                         "the query returned a " + quote(type) + " instead of an instant vector or a scalar");
@@ -84,13 +85,13 @@ final class PrometheusResponse {
         }
         // VictoriaMetrics marks a result that lacks the series of a storage node, and the failing series may be
         // missing.
-        if (response.path("isPartial").asBoolean()) {
+        if (response.path("isPartial").asBoolean(false)) {
             return QueryResult.inconclusive("the result is partial, because a storage node did not respond");
         }
         // A warning can mean the same. Thanos and Prometheus 2 also list harmless hints among the warnings.
         return response.path("warnings")
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(warning -> warning.asString(""))
                 .filter(warning -> !warning.startsWith("PromQL info:"))
                 .findFirst()
                 .map(warning -> QueryResult.inconclusive("Prometheus warned: " + quote(warning)))
@@ -100,7 +101,7 @@ final class PrometheusResponse {
     private static JsonNode parse(byte[] body) {
         try {
             return JSON.readTree(body);
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             return JSON.missingNode();
         }
     }
@@ -110,7 +111,7 @@ final class PrometheusResponse {
                 .filter(label -> !label.getKey().equals("__name__"))
                 .map(label -> label.getKey() + "=" + label.getValue())
                 .collect(Collectors.joining(",", "{", "}"));
-        return metric.isEmpty() ? "the result" : quote(metric.path("__name__").asText() + labels);
+        return metric.isEmpty() ? "the result" : quote(metric.path("__name__").asString("") + labels);
     }
 
     /** The text ends up in the log and on terminals, so it is cut short and loses its control characters. */

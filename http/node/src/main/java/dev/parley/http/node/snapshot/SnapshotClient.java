@@ -1,6 +1,5 @@
 package dev.parley.http.node.snapshot;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.tls.PeerDownload;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
@@ -23,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.function.LongSupplier;
+import tools.jackson.databind.JsonNode;
 
 /** Asks other nodes for their tables. One thread. */
 final class SnapshotClient implements AutoCloseable {
@@ -74,9 +74,9 @@ final class SnapshotClient implements AutoCloseable {
         }
         try {
             return new Offer(
-                    json.path("id").asText(),
-                    json.path("applied").asLong(),
-                    Base64.getDecoder().decode(json.path("manifest").asText()));
+                    json.path("id").asString(""),
+                    json.path("applied").asLong(0),
+                    Base64.getDecoder().decode(json.path("manifest").asString("")));
         } catch (IllegalArgumentException unreadable) {
             throw new Refused("the snapshot offer is malformed: " + unreadable.getMessage());
         }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.coordination.event.Event;
@@ -52,6 +51,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 @SuppressWarnings("try") // what is opened works by itself
 @Tag("slow")
@@ -265,7 +265,7 @@ final class EventPublisherTest {
                                 dev,
                                 "POST /v1/config-reviews {'changes':[{'path':'shop/prod/a','value':1}],'comment':'@all'}")
                         .json();
-                send(lead, "POST /v1/config-reviews/" + review.path("id").asText() + decision);
+                send(lead, "POST /v1/config-reviews/" + review.path("id").asString() + decision);
             }
             send(dev, "PUT /v1/config/shop/test/a 1");
             send(lead, "PUT /v1/config-freezes?profiles=test,prod&comment=sale");
@@ -293,7 +293,7 @@ final class EventPublisherTest {
                         .distinct()
                         .map(each -> JsonReader.stored(Bytes.utf8(each.body()))
                                         .path("text")
-                                        .asText() + "\n")
+                                        .asString() + "\n")
                         .collect(Collectors.joining())
                         .replaceAll("\\d+", "N"));
         assertFalse(received.toString().contains(Hooks.IN_SCOPE_FIELD));
@@ -303,7 +303,7 @@ final class EventPublisherTest {
     private String administrator(String name) {
         server.put("/v1/access/users/" + name, "{\"roles\":[\"root\"]}");
         HttpReply token = server.post("/v1/access/tokens", "{\"user\":\"" + name + "\"}");
-        return "Authorization: Bearer " + token.json().path("token").asText();
+        return "Authorization: Bearer " + token.json().path("token").asString();
     }
 
     private HttpReply send(String user, String request) {

@@ -3,9 +3,6 @@ package dev.parley.http.node.integrity;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.http.node.history.HistoryReport;
 import dev.parley.http.node.peer.PeerClient;
 import dev.parley.http.server.LocalNode;
@@ -24,6 +21,9 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Two clusters of one stand for two nodes that should hold the same. */
 final class DigestWatchTest {
@@ -73,7 +73,7 @@ final class DigestWatchTest {
                                     : other.get(question.path()));
             assertTrue(question.isAnswer().test(content), content::toString);
             return new PeerClient.Reply.Answer(content);
-        } catch (JsonProcessingException malformed) {
+        } catch (JacksonException malformed) {
             throw new IllegalStateException(malformed);
         }
     }

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.KeyValuePair;
+import tools.jackson.databind.ObjectMapper;
 
 final class LogLinesTest {
     private static final String NASTY = "two\nlines \"quoted\" \\ and\u0001\ud800";
@@ -37,15 +37,15 @@ final class LogLinesTest {
         String line = line(false, "seen", new KeyValuePair("key", sent));
         assertEquals("key=\"\\u001b\\u0085\\u009b\\u2028\\u202e\"\n", line.substring(line.indexOf("key=")));
         var json = new ObjectMapper().readTree(line(true, "seen", new KeyValuePair("key", sent)));
-        assertEquals(sent, json.path("key").asText());
+        assertEquals(sent, json.path("key").asString());
     }
 
     @Test
     void asJsonItReadsBackTheSame() throws IOException {
         var json = new ObjectMapper().readTree(line(true, NASTY, new KeyValuePair("tries", 3)));
-        assertEquals(NASTY, json.path("msg").asText());
-        assertEquals("n1", json.path("node").asText());
-        assertEquals("3", json.path("tries").asText());
+        assertEquals(NASTY, json.path("msg").asString());
+        assertEquals("n1", json.path("node").asString());
+        assertEquals("3", json.path("tries").asString());
     }
 
     private static String line(boolean json, String message, KeyValuePair pair) {

@@ -2,12 +2,8 @@ package dev.parley.http.api.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.parley.coordination.OnDemandClient;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
 import dev.parley.http.api.caller.Caller;
@@ -42,6 +38,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * What concerns one node, from whichever node is asked: {@code /v1/members/<id>/load} and the like. Browsers often reach only one
@@ -51,7 +52,11 @@ public final class OtherNodeResource implements Resource {
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
     private static final Pattern UNESCAPED = Pattern.compile("[^\\w%&=+.-]+");
-    private static final ObjectReader JSON = new JsonMapper().reader();
+    private static final ObjectReader JSON = JsonMapper.builder(
+                    JsonLimits.factory().build())
+            .configureForJackson2()
+            .build()
+            .reader();
 
     private final Replica replica;
     private final String self;
@@ -104,7 +109,7 @@ public final class OtherNodeResource implements Resource {
             for (JsonNode found : load.findValues("holders")) {
                 if (found instanceof ArrayNode holders) {
                     holders.removeIf(
-                            holder -> !caller.seesHoldingsOf(holder.path("user").asText("-")));
+                            holder -> !caller.seesHoldingsOf(holder.path("user").asString("-")));
                 }
             }
         });

@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import tools.jackson.databind.node.StringNode;
 
 /** {@code /v1/config-seals}: seals a secret for one layer, or reseals one with the current key or for another layer. Nothing is stored. */
 public final class ConfigSealResource implements Resource {
@@ -77,8 +77,8 @@ public final class ConfigSealResource implements Resource {
         } catch (SealingFailure failure) {
             boolean hasKey = secret.isSealed()
                     && keys.ids()
-                            .containsAll(SealedText.keyIds(
-                                    Bytes.utf8(TextNode.valueOf(secret.value()).toString())));
+                            .containsAll(SealedText.keyIds(Bytes.utf8(
+                                    StringNode.valueOf(secret.value()).toString())));
             throw hasKey
                     ? Problem.field("/sealed", failure.sentence())
                     : Problem.of(ProblemType.KEY_MISSING, failure.sentence());

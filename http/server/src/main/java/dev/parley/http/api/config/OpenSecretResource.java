@@ -1,6 +1,5 @@
 package dev.parley.http.api.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.read.ReadLevel;
@@ -30,6 +29,7 @@ import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** {@code /v1/config-secrets/<path>}: the value of one entry, or one part of that value, with its secrets opened. */
 public final class OpenSecretResource implements Resource {

@@ -1,10 +1,10 @@
 package dev.parley.http.api.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.secret.HistoryRedactor;
+import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.Problem;
 import dev.parley.store.access.AccessKind;
@@ -20,6 +20,8 @@ import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.IncidentRights;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * The result of verifying the field {@code restores} of a release: the claim that every change gives its path the stable value, or the
@@ -72,7 +74,9 @@ record RollbackClaim(boolean isVerified, boolean passesProtections, Optional<Str
     private static void requireRestored(OpenRead past, ConfigChange change, long revision) {
         Optional<JsonNode> former = past.get(Keyspace.CONFIG, change.path())
                 .map(live -> JsonReader.stored(ConfigEntry.of(live).json()));
-        if (!former.equals(change.json().map(JsonReader::stored))) {
+        Optional<JsonNode> restored = change.json().map(JsonReader::stored);
+        if (!JsonEquality.sameIgnoringScale(
+                former.orElse(MissingNode.getInstance()), restored.orElse(MissingNode.getInstance()))) {
             throw Problem.field(
                     FIELD,
                     "The change does not give " + change.path() + " the stable value that it had at revision "

@@ -1,9 +1,5 @@
 package dev.parley.http.api.gossip;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.access.AccessKind;
@@ -14,6 +10,10 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What nodes tell on channels about the configuration. Whoever reads the channel sees of it only what concerns paths that they may read.
@@ -37,7 +37,7 @@ final class ConfigNews {
         }
         ArrayNode readable = JsonNodeFactory.instance.arrayNode();
         for (JsonNode path : paths) {
-            if (mayRead(caller, Bytes.utf8(path.asText()))) {
+            if (mayRead(caller, Bytes.utf8(path.asString("")))) {
                 readable.add(path);
             }
         }

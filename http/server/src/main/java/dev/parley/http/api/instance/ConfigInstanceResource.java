@@ -1,6 +1,5 @@
 package dev.parley.http.api.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.api.cluster.peer.InternalResource;
@@ -28,8 +27,6 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.view.Members;
 import io.javalin.http.Context;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -37,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** {@code /v1/config-instances}: asks every node which instances it has seen, and lists or counts them with their states. */
 public final class ConfigInstanceResource implements Resource {
@@ -109,11 +107,7 @@ public final class ConfigInstanceResource implements Resource {
                 request.someParams(List.of(FleetDirectory.RECENT_READERS)).flag(FleetDirectory.RECENT_READERS)
                         ? directory.own().recentReaders()
                         : directory.own().roster();
-        try {
-            return Answer.of(200).body(Answer.JSON, FleetDirectory.JSON.writeValueAsBytes(roster));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        return Answer.of(200).body(Answer.JSON, FleetDirectory.JSON.writeValueAsBytes(roster));
     }
 
     private Answer count(Context ctx) {

@@ -1,9 +1,7 @@
 package dev.parley.http.api.instance;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.OnDemandClient;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
 import dev.parley.http.api.cluster.peer.InternalAnswers;
@@ -31,6 +29,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Asks the nodes of the cluster for the instances that are connected to them. Thread-safe. */
 public final class FleetDirectory {
@@ -47,7 +50,10 @@ public final class FleetDirectory {
     /** By then the clients of a node that hangs have given up on their polls, and have moved to another node. */
     private static final long FAILOVER_NANOS = Duration.ofSeconds(30).toNanos();
 
-    static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    static final ObjectMapper JSON = JsonMapper.builder(JsonLimits.factory().build())
+            .configureForJackson2()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
 
     /** An uninterrupted period in which a node could not be asked. */
     private record Silence(long sinceNanos, long untilNanos) {}
@@ -167,7 +173,7 @@ public final class FleetDirectory {
                             instanceof PeerResponse.Content(JsonNode json)
                     ? Optional.of(JSON.treeToValue(json, type))
                     : Optional.empty();
-        } catch (IOException | IllegalArgumentException unreachable) {
+        } catch (IOException | JacksonException | IllegalArgumentException unreachable) {
             return Optional.empty();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -1,7 +1,5 @@
 package dev.parley.http.api.kv;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.parley.http.api.answer.KeyJson;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonReader;
@@ -17,11 +15,14 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.TextEncoding;
 import dev.parley.store.data.Version;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 
 /** Reads and writes the lines of a bulk load. */
 public final class BulkLine {
@@ -140,9 +141,9 @@ public final class BulkLine {
 
     /** A put of text, without a tree. Empty for all others, good or bad. */
     private static Optional<Command> withEscapes(byte[] bytes, int start, int length) {
-        try (JsonParser json = JsonReader.FACTORY.createParser(bytes, start, length)) {
+        try (JsonParser json = JsonReader.FACTORY.createParser(ObjectReadContext.empty(), bytes, start, length)) {
             boolean put = json.nextToken() == JsonToken.START_OBJECT
-                    && "put".equals(json.nextFieldName())
+                    && "put".equals(json.nextName())
                     && json.nextToken() == JsonToken.START_OBJECT;
             if (!put) {
                 return Optional.empty();
@@ -150,8 +151,8 @@ public final class BulkLine {
             Optional<String> key = Optional.empty();
             Optional<String> value = Optional.empty();
             String contentType = KeyResource.TYPE_WHEN_NONE;
-            for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
-                String text = json.nextTextValue();
+            for (String field = json.nextName(); field != null; field = json.nextName()) {
+                String text = json.nextStringValue();
                 if (text == null) {
                     return Optional.empty();
                 }
@@ -170,7 +171,7 @@ public final class BulkLine {
             return ends && key.isPresent() && value.isPresent()
                     ? put(key.get(), value.get(), contentType)
                     : Optional.empty();
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             return Optional.empty();
         }
     }

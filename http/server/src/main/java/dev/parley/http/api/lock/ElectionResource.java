@@ -1,6 +1,5 @@
 package dev.parley.http.api.lock;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.answer.LockAnswers;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.read.OpenRead;
@@ -30,6 +29,7 @@ import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** {@code /v1/elections}: an exclusive lock whose holder says something of itself that others may watch. */
 public final class ElectionResource implements Resource {
@@ -124,8 +124,8 @@ public final class ElectionResource implements Resource {
             JsonNode json = JsonReader.stored(TextEncoding.repaired(content));
             return json.isObject()
                     && json.size() == 1
-                    && (json.path("value").isTextual()
-                            || json.path("value_base64").isTextual());
+                    && (json.path("value").isString()
+                            || json.path("value_base64").isString());
         } catch (Problem noJson) {
             return false;
         }

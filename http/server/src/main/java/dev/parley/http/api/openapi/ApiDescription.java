@@ -1,10 +1,5 @@
 package dev.parley.http.api.openapi;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.ProblemType;
@@ -17,6 +12,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Makes the OpenAPI document of the routes, the types of problems, and the files in {@code openapi}. */
 final class ApiDescription {
@@ -54,7 +57,7 @@ final class ApiDescription {
 
     private static JsonNode read(String file) {
         try (InputStream in = ApiDescription.class.getResourceAsStream("/openapi/" + file)) {
-            return new YAMLMapper().readTree(in);
+            return JsonMapper.shared().valueToTree(new Yaml(new SafeConstructor(new LoaderOptions())).load(in));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
@@ -126,7 +129,7 @@ final class ApiDescription {
 
     private ObjectNode header(String name) {
         return parameter(
-                name, "header", JSON.textNode("text"), shared.get("headers").get(name));
+                name, "header", JSON.stringNode("text"), shared.get("headers").get(name));
     }
 
     private ObjectNode answerHeader(Map.Entry<String, JsonNode> nameAndTypeAndMeaning) {
@@ -166,7 +169,7 @@ final class ApiDescription {
         String permissions = DescribedRights.of(route, method, notes);
         operation.put(
                 "description",
-                notes.has("needs") ? permissions + " " + notes.get("needs").asText() : permissions);
+                notes.has("needs") ? permissions + " " + notes.get("needs").asString("") : permissions);
         operation.putArray("tags").add(described.subject());
         ArrayNode parameters = parameters(route, method, notes);
         if (!parameters.isEmpty()) {
@@ -185,11 +188,11 @@ final class ApiDescription {
 
     private ArrayNode parameters(Route route, String method, JsonNode notes) {
         String path = route.pathPattern();
-        ExampleTarget example = ExampleTarget.of(path, notes.path("ask").asText(path));
+        ExampleTarget example = ExampleTarget.of(path, notes.path("ask").asString(path));
         ArrayNode parameters = JSON.arrayNode();
         example.path().forEach((name, value) -> {
             ObjectNode parameter = parameters.addObject().put("name", name).put("in", "path");
-            parameter.put("required", true).put("example", value).set("schema", schemas.of(JSON.textNode("text")));
+            parameter.put("required", true).put("example", value).set("schema", schemas.of(JSON.stringNode("text")));
         });
         for (String name : queryOf(notes)) {
             String value = example.query().get(name);
@@ -208,11 +211,11 @@ final class ApiDescription {
     List<String> queryOf(JsonNode notes) {
         List<String> names = new ArrayList<>();
         for (JsonNode name : notes.path("query")) {
-            JsonNode list = shared.get("lists").path(name.asText());
+            JsonNode list = shared.get("lists").path(name.asString(""));
             if (list.isArray()) {
-                list.forEach(each -> names.add(each.asText()));
+                list.forEach(each -> names.add(each.asString("")));
             } else {
-                names.add(name.asText());
+                names.add(name.asString(""));
             }
         }
         return names;
@@ -224,7 +227,7 @@ final class ApiDescription {
                 .filter(each -> STATUSES.containsKey(each.getKey()))
                 .forEach(each -> {
                     ObjectNode response = response(route, method, each.getKey(), notes);
-                    if (!each.getValue().asText().equals("none")) {
+                    if (!each.getValue().asString("").equals("none")) {
                         response.set("content", content(each.getValue()));
                     }
                     responses.set(each.getKey(), response);
@@ -234,11 +237,11 @@ final class ApiDescription {
                 responses.set("200", response(route, method, "200", notes));
             }
             ObjectNode content = responses.withObject("/200/content");
-            content.putObject(Answer.EVENTS).set("schema", schemas.of(JSON.textNode("text")));
+            content.putObject(Answer.EVENTS).set("schema", schemas.of(JSON.stringNode("text")));
         }
         if (DescribedHeaders.hasTag(route)
                 && method.equals("GET")
-                && !notes.path("has status").asBoolean()) {
+                && !notes.path("has status").asBoolean(false)) {
             responses.set("304", response(route, method, "304", notes));
         }
         responses.putObject("default").put("$ref", "#/components/responses/Problem");
@@ -258,7 +261,7 @@ final class ApiDescription {
     /** A body is JSON, unless the notes name media types. */
     private ObjectNode content(JsonNode body) {
         ObjectNode content = JSON.objectNode();
-        if (body.isObject() && body.fieldNames().next().contains("/")) {
+        if (body.isObject() && body.propertyNames().iterator().next().contains("/")) {
             body.properties()
                     .forEach(type -> content.putObject(type.getKey()).set("schema", schemas.of(type.getValue())));
         } else {

@@ -1,9 +1,9 @@
 package dev.parley.http.api.openapi;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.route.Route;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Knows which headers a request takes and an answer has: by its route, and by what the notes add. */
 final class DescribedHeaders {
@@ -21,7 +21,7 @@ final class DescribedHeaders {
         if (route.events() && read) {
             names.add("Last-Event-ID");
         }
-        notes.path("headers").forEach(name -> names.add(name.asText()));
+        notes.path("headers").forEach(name -> names.add(name.asString("")));
         return names;
     }
 
@@ -43,10 +43,10 @@ final class DescribedHeaders {
         if (status.equals("302")
                 || notes.has("201")
                         && !status.equals("200")
-                        && !notes.path(status).asText().equals("StillQueued")) {
+                        && !notes.path(status).asString("").equals("StillQueued")) {
             names.add("Location");
         }
-        notes.path("answer headers").forEach(name -> names.add(name.asText()));
+        notes.path("answer headers").forEach(name -> names.add(name.asString("")));
         return names;
     }
 

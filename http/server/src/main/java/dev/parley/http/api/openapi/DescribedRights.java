@@ -1,6 +1,5 @@
 package dev.parley.http.api.openapi;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights.Openness;
 import dev.parley.http.message.HeapShare;
@@ -13,6 +12,7 @@ import dev.parley.store.data.KeyRange;
 import java.io.InputStream;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Describes the permissions of an operation. It evaluates the route's own rights for a sample request, so the text cannot drift from them. */
 final class DescribedRights {
@@ -27,7 +27,7 @@ final class DescribedRights {
         }
         var head = new Request.Head(method, route.template(), "prefix=" + RANGE, false, List.of());
         var sample = new Request(head, "", new NoClient(), RequestLimits.AGREED, HeapShare.UNBOUNDED, () -> 0);
-        String subject = notes.path("ask").asText().endsWith("*") ? SUBJECT + "*" : SUBJECT;
+        String subject = notes.path("ask").asString("").endsWith("*") ? SUBJECT + "*" : SUBJECT;
         List<Need> needs = route.rights().needs().of(sample, subject);
         return needs.isEmpty()
                 ? "Needs an authenticated user."

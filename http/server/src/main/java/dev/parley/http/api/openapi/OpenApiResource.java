@@ -1,7 +1,5 @@
 package dev.parley.http.api.openapi;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.base.Suppliers;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
@@ -15,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code /v1/openapi.json}: the API as OpenAPI 3.1. */
 public final class OpenApiResource implements Resource {

@@ -1,9 +1,9 @@
 package dev.parley.http.api.openapi;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes JSON Schemas of the short notation that {@code openapi/schemas.yaml} explains.
@@ -43,7 +43,7 @@ record ShortSchemas(JsonNode types, JsonNode schemas, JsonNode fields) {
             array.set("items", of(notation.get(0)));
             return array;
         }
-        return notation.isObject() ? object(notation) : named(notation.asText());
+        return notation.isObject() ? object(notation) : named(notation.asString(""));
     }
 
     private ObjectNode named(String names) {
@@ -51,7 +51,7 @@ record ShortSchemas(JsonNode types, JsonNode schemas, JsonNode fields) {
             return union(names.split(" or "));
         }
         if (types.has(names)) {
-            return types.get(names).deepCopy();
+            return (ObjectNode) types.get(names).deepCopy();
         }
         if (!schemas.has(names)) {
             throw new IllegalStateException("there is no schema " + names);

@@ -1,6 +1,5 @@
 package dev.parley.http.api.plan;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import dev.parley.http.api.config.ReleaseBody;
 import dev.parley.http.message.JsonWriter;
@@ -10,6 +9,7 @@ import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Writes the members of a plan that list entries. Values are left out once they would make the plan too large. */
 final class PlanJson {

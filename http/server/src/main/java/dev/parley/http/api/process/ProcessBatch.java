@@ -1,6 +1,5 @@
 package dev.parley.http.api.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.ProcessWait;
 import dev.parley.http.api.answer.Outcomes;
@@ -32,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code POST /v1/processes:batch}: registers several, each by itself. With {@code rollback} all of them are looked at
@@ -118,7 +118,7 @@ public final class ProcessBatch implements Resource {
             JsonNode item = nodes.get(items.size());
             String pointer = "/items/" + items.size();
             List<Kind.Fault> faults = ProcessResource.nameFaults(item, pointer);
-            String name = item.path("name").isTextual() ? item.path("name").textValue() : "";
+            String name = item.path("name").isString() ? item.path("name").stringValue(null) : "";
             try {
                 var specification = SpecificationBody.read(each, item, pointer, desk.kinds(), false, faults);
                 items.add(new Item(name, Optional.of(specification), Optional.empty()));

@@ -1,6 +1,5 @@
 package dev.parley.http.api.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.ProcessStatus;
 import dev.parley.coordination.process.ProcessStatus.State;
@@ -51,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /** {@code /v1/processes} and {@code /v1/singletons}: what is to run, and where it does. Any node answers for all. */
 public final class ProcessResource implements Resource {
@@ -145,7 +145,7 @@ public final class ProcessResource implements Resource {
         ProcessWait.Goal goal = goal(body);
         ProcessSpecification specification =
                 SpecificationBody.read(body, node, "", desk.kinds(), true, nameFaults(node, ""));
-        return new Singleton(new ProcessCommand.PutProcess(node.get("name").textValue(), specification), goal);
+        return new Singleton(new ProcessCommand.PutProcess(node.get("name").stringValue(null), specification), goal);
     }
 
     private Answer start(Context ctx) {
@@ -200,7 +200,7 @@ public final class ProcessResource implements Resource {
         if (name == null) {
             return List.of(new Kind.Fault(pointer + "/name", "is missing"));
         }
-        return name.isTextual() && ResourceNames.isName(name.textValue())
+        return name.isString() && ResourceNames.isName(name.stringValue(null))
                 ? List.of()
                 : List.of(new Kind.Fault(pointer + "/name", "must be a valid name, such as report-1"));
     }

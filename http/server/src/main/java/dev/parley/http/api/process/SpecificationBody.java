@@ -1,8 +1,5 @@
 package dev.parley.http.api.process;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.process.Kind;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.http.message.Durations;
@@ -28,6 +25,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the specification of a process. A field that nobody knows is malformed, as everywhere; every other fault is
@@ -190,24 +190,24 @@ final class SpecificationBody {
         }
         ObjectNode sorted = JsonNodeFactory.instance.objectNode();
         TreeSet<String> names = new TreeSet<>();
-        value.fieldNames().forEachRemaining(names::add);
+        value.propertyNames().forEach(names::add);
         names.forEach(name -> sorted.set(name, canonical(value.get(name))));
         return sorted;
     }
 
     private String kind(String arguments) {
         JsonNode given = body.get("kind");
-        if (given == null || !given.isTextual()) {
+        if (given == null || !given.isString()) {
             fault("kind", given == null ? "is missing" : "must be a string");
             return "";
         }
-        Optional<Kind> kind = kinds.named(given.textValue());
+        Optional<Kind> kind = kinds.named(given.stringValue(null));
         if (kind.isEmpty()) {
             fault("kind", "must be one of " + String.join(", ", kinds.names()));
         } else {
             kind.get().faults(arguments).forEach(each -> fault("arguments" + each.field(), each.rule()));
         }
-        return given.textValue();
+        return given.stringValue(null);
     }
 
     private RestartPolicy restart() {
@@ -216,7 +216,7 @@ final class SpecificationBody {
             return RestartPolicy.PERMANENT;
         }
         for (RestartPolicy each : RestartPolicy.values()) {
-            if (given.isTextual() && given.textValue().equals(text(each))) {
+            if (given.isString() && given.stringValue(null).equals(text(each))) {
                 return each;
             }
         }
@@ -228,10 +228,10 @@ final class SpecificationBody {
         if (given.isMissingNode()) {
             return OnLimit.DEFAULT;
         }
-        if (given.asText().equals("fail")) {
+        if (given.asString("").equals("fail")) {
             return OnLimit.FAIL;
         }
-        if (!given.asText().equals("retry")) {
+        if (!given.asString("").equals("retry")) {
             fault("restart_intensity/on_limit", "must be retry or fail");
         } else if (restart == RestartPolicy.TEMPORARY) {
             fault("restart_intensity/on_limit", "must be fail for a temporary process, which is never restarted");
@@ -273,7 +273,7 @@ final class SpecificationBody {
         if (given == null) {
             return usual;
         }
-        Optional<Duration> duration = given.isTextual() ? Durations.parse(given.textValue()) : Optional.empty();
+        Optional<Duration> duration = given.isString() ? Durations.parse(given.stringValue(null)) : Optional.empty();
         if (duration.filter(value -> !value.isZero() && value.compareTo(TIMEOUT_MAX) <= 0)
                 .isEmpty()) {
             fault(at, "must be a duration from 1ms to " + Durations.format(TIMEOUT_MAX));
@@ -291,7 +291,7 @@ final class SpecificationBody {
             fault("redundancy", "must be 1 for a singleton");
             return 1;
         }
-        if (given.isTextual() && given.textValue().equals(EVERY_NODE)) {
+        if (given.isString() && given.stringValue(null).equals(EVERY_NODE)) {
             return ProcessSpecification.EVERY_NODE;
         }
         OptionalInt number = whole(given, 1, Limits.MEMBERS_MAX);
@@ -303,7 +303,7 @@ final class SpecificationBody {
 
     private List<String> labels() {
         JsonNode placement = body.get("placement");
-        if (placement != null && placement.isTextual()) {
+        if (placement != null && placement.isString()) {
             strategy(placement, "placement");
             return List.of();
         }
@@ -313,7 +313,7 @@ final class SpecificationBody {
     }
 
     private void strategy(JsonNode given, String at) {
-        if (given != null && !(given.isTextual() && given.textValue().equals(RING))) {
+        if (given != null && !(given.isString() && given.stringValue(null).equals(RING))) {
             fault(at, "must be " + RING);
         }
     }
@@ -337,15 +337,15 @@ final class SpecificationBody {
         boolean good = given.isArray()
                 && given.size() <= max
                 && StreamSupport.stream(given.spliterator(), false)
-                        .allMatch(each -> each.isTextual()
-                                && pattern.matcher(each.textValue()).matches()
-                                && TextEncoding.isWellFormed(each.textValue()));
+                        .allMatch(each -> each.isString()
+                                && pattern.matcher(each.stringValue(null)).matches()
+                                && TextEncoding.isWellFormed(each.stringValue(null)));
         if (!good) {
             fault(at, "must be a list of at most " + max + " strings, each " + what);
             return List.of();
         }
         return StreamSupport.stream(given.spliterator(), false)
-                .map(JsonNode::textValue)
+                .map(JsonNode::stringValue)
                 .toList();
     }
 
@@ -353,8 +353,8 @@ final class SpecificationBody {
         JsonNode given = part("metadata");
         Map<String, String> metadata = new TreeMap<>();
         given.properties().forEach(each -> {
-            String value = each.getValue().isTextual() ? each.getValue().textValue() : "";
-            boolean good = each.getValue().isTextual()
+            String value = each.getValue().isString() ? each.getValue().stringValue(null) : "";
+            boolean good = each.getValue().isString()
                     && value.length() <= METADATA_CHARS_MAX
                     && each.getKey().length() <= METADATA_CHARS_MAX
                     && TextEncoding.isWellFormed(value)

@@ -1,7 +1,5 @@
 package dev.parley.http.api.secret;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
@@ -26,6 +24,8 @@ import dev.parley.store.view.ConfigEntry;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Withholds the earlier plain versions of a secret from a caller who may not open the secrets of its layer.
@@ -37,7 +37,7 @@ import java.util.Optional;
  * <p>An instance serves one request, on one thread at a time.
  */
 public final class HistoryRedactor {
-    private static final TextNode WITHHELD = TextNode.valueOf(SealedText.WITHHELD);
+    private static final StringNode WITHHELD = StringNode.valueOf(SealedText.WITHHELD);
 
     private final Caller caller;
     private final Map<String, LayerSeals> sealsByLayer = new HashMap<>();

@@ -1,6 +1,5 @@
 package dev.parley.http.api.secret;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.common.base.Ascii;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingKeys;
@@ -26,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Removes secrets from the reason that a client gives in a report, before the node stores it or shows it to anybody. Only secrets that the
@@ -85,7 +85,7 @@ public record ReasonMask(SealingKeys keys) {
                 .ifPresent(layer -> keys.secretsIn(layer, json).forEach(secret -> {
                     text.hide(secret.strip());
                     text.hide(URLEncoder.encode(secret, StandardCharsets.UTF_8));
-                    text.hide(new String(JsonStringEncoder.getInstance().quoteAsString(secret)));
+                    text.hide(new String(JsonStringEncoder.getInstance().quoteAsCharArray(secret)));
                 }));
     }
 

@@ -1,6 +1,5 @@
 package dev.parley.http.api.secret;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.StoredSecret;
 import dev.parley.http.api.answer.Outcomes;
@@ -10,6 +9,7 @@ import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.appconfig.EntryLeaf;
+import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.RelatedEntries;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.Problem;
@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Refuses a change that puts plain text in place of a secret, unless the request insists. Such text is either a placeholder that would
@@ -46,7 +47,7 @@ public final class UnsealGuard {
     /** A value regardless of its position in a list. */
     private record Element(long list, JsonNode value) {
         static Element of(EntryLeaf leaf) {
-            return new Element(leaf.nameWithoutIndexes(), leaf.value());
+            return new Element(leaf.nameWithoutIndexes(), JsonEquality.withoutScale(leaf.value()));
         }
     }
 

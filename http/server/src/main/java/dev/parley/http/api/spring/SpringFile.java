@@ -1,9 +1,5 @@
 package dev.parley.http.api.spring;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.MergedConfig;
@@ -19,6 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A merged document that Spring's server offers as {@code <applications>-<profiles>.<extension>}. Unlike Parley's own forms, the document

@@ -1,6 +1,5 @@
 package dev.parley.http.api.spring;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.store.turns.Turns;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Resolves {@code ${name}} and {@code ${name:default}} among the properties of one application. Placeholders can be nested, an unknown one
@@ -35,7 +35,7 @@ final class SpringPlaceholders {
                 .map(scalar -> scalar.text().contains("${")
                         ? new Scalar(
                                 scalar.name(),
-                                TextNode.valueOf(placeholders.expand(scalar.text(), scalar.path(), 0)),
+                                StringNode.valueOf(placeholders.expand(scalar.text(), scalar.path(), 0)),
                                 scalar.path())
                         : scalar)
                 .toList();

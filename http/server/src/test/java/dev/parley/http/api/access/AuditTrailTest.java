@@ -119,11 +119,11 @@ final class AuditTrailTest {
             String token = server.post("/v1/access/tokens", "{\"user\":\"orders\"}")
                     .json()
                     .path("token")
-                    .asText();
+                    .asString();
             String root = server.post("/v1/access/tokens", "{\"user\":\"ann\"}")
                     .json()
                     .path("token")
-                    .asText();
+                    .asString();
             String wrong = token.substring(0, token.length() - 1) + (token.endsWith("0") ? "1" : "0");
             assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
 
@@ -181,13 +181,13 @@ final class AuditTrailTest {
         try (AuditWriter audit = writer(Optional.empty(), WhenFull.DROP);
                 EnforcedServer enforced = new EnforcedServer(EnforcedServer.leading(TestServer.start(audit)))) {
             HttpReply refused = enforced.server().get("/v1/audit", enforced.user("orders", "read key *"));
-            assertEquals("read access *", refused.json().path("missing").asText());
+            assertEquals("read access *", refused.json().path("missing").asString());
             awaitLine("\"user\":\"orders\"", "\"status\":403");
 
             var page = enforced.done("GET /v1/members/n1/audit?user=orders&refused&text=AUDIT&limit=1");
-            assertEquals("/v1/audit", page.at("/entries/0/route").asText());
+            assertEquals("/v1/audit", page.at("/entries/0/route").asString());
             var older = enforced.done(
-                    "GET /v1/audit?user=orders&before=" + page.path("next").asText());
+                    "GET /v1/audit?user=orders&before=" + page.path("next").asString());
             assertEquals("{\"entries\":[],\"damaged\":0,\"more\":false,\"next\":null}", older.toString());
             for (String query : List.of("until=yesterday", "before=7", "limit=0")) {
                 assertEquals(

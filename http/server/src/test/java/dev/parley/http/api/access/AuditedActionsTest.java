@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.audit.AuditAction;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.AuditLevel;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The sentences that real requests leave in the audit log. */
 @Tag("slow")
@@ -58,8 +58,8 @@ final class AuditedActionsTest {
 
     private String lastSentence() {
         for (JsonNode entry : enforced.done("GET /v1/audit?limit=5").path("entries")) {
-            if (!entry.has("event") && !entry.path("route").asText().equals("/v1/audit")) {
-                return entry.path("sentence").asText();
+            if (!entry.has("event") && !entry.path("route").asString().equals("/v1/audit")) {
+                return entry.path("sentence").asString();
             }
         }
         throw new AssertionError("the request was not recorded");
@@ -68,7 +68,7 @@ final class AuditedActionsTest {
     /** @param sentence in which $ stands for the id in the response */
     private HttpReply expect(String sentence, String request, String header) {
         HttpReply reply = enforced.send(request, header);
-        String id = sentence.contains("$") ? reply.json().path("id").asText() : "";
+        String id = sentence.contains("$") ? reply.json().path("id").asString() : "";
         assertEquals(sentence.replace("$", id), lastSentence(), reply::body);
         return reply;
     }
@@ -90,14 +90,14 @@ final class AuditedActionsTest {
         String review = expect("Requested review $ for " + VALUES, "POST /v1/config-reviews " + staged, dev)
                 .json()
                 .path("id")
-                .asText();
+                .asString();
         String approve = "POST /v1/config-reviews/" + review + ":approve";
         expect(
                 "Was not allowed to approve review " + review + " for " + VALUES
                         + ". The user may not approve or reject this review",
                 approve,
                 dev);
-        String rollout = enforced.done(approve).path("rollout").asText();
+        String rollout = enforced.done(approve).path("rollout").asString();
         assertEquals("Approved review " + review + " for " + VALUES + ", starting roll-out " + rollout, lastSentence());
         expect("Paused roll-out " + rollout + " of " + VALUES, "POST /v1/config-rollouts/" + rollout + ":pause", dev);
         expect(
@@ -125,7 +125,7 @@ final class AuditedActionsTest {
         List<String> sentences = new ArrayList<>();
         enforced.done("GET /v1/audit?" + query)
                 .path("entries")
-                .forEach(entry -> sentences.add(entry.path("sentence").asText()));
+                .forEach(entry -> sentences.add(entry.path("sentence").asString()));
         return sentences;
     }
 
@@ -133,13 +133,13 @@ final class AuditedActionsTest {
     void theEndOfARolloutIsRecordedOnce() {
         String start = "POST /v1/config-rollouts {" + CHANGES
                 + ",\"comment\":\"PAY-1\",\"stages\":[{\"percent\":10,\"for\":\"1h\"}]}";
-        String aborted = enforced.done(start).path("id").asText();
+        String aborted = enforced.done(start).path("id").asString();
         expect(
                 "Aborted roll-out " + aborted + " of " + VALUES + " (“slow”)",
                 "POST /v1/config-rollouts/" + aborted + ":abort?comment=slow",
                 ann);
         await().until(() -> found("text=reverted").size() == 1);
-        String finished = enforced.done(start).path("id").asText();
+        String finished = enforced.done(start).path("id").asString();
         enforced.done("POST /v1/config-rollouts/" + finished + ":finish");
 
         String paths = " of orders/prod/host, orders/prod/pool by ann ";
@@ -173,7 +173,7 @@ final class AuditedActionsTest {
                         lead)
                 .json()
                 .path("id")
-                .asText();
+                .asString();
         expect(
                 "Rejected review " + review + " for " + VALUES + " (“late”)",
                 "POST /v1/config-reviews/" + review + ":reject?comment=late",
@@ -240,7 +240,7 @@ final class AuditedActionsTest {
         String token = expect("Created the token $ for ann", "POST /v1/access/tokens {}", ann)
                 .json()
                 .path("token")
-                .asText();
+                .asString();
         enforced.send("DELETE /v1/access/tokens/" + token, ann);
         lastSentence();
         assertFalse(Files.readString(directory.resolve("audit.log")).contains(token.substring(token.lastIndexOf('_'))));
@@ -294,13 +294,13 @@ final class AuditedActionsTest {
     void aWithdrawnReviewAndTheEndOfARolloutArePossibleMatches() {
         String release = releaseOf(15, "orders/prod/last");
         String review =
-                enforced.done(release.replace("releases", "reviews")).path("id").asText();
+                enforced.done(release.replace("releases", "reviews")).path("id").asString();
         enforced.done("POST /v1/config-reviews/" + review + ":reject");
         assertEquals(List.of("possible", "certain"), matches("orders/prod/last"));
 
         String staged = release.replace("releases {", "rollouts {\"stages\":[{\"percent\":10,\"for\":\"1h\"}],");
         enforced.done(
-                "POST /v1/config-rollouts/" + enforced.done(staged).path("id").asText() + ":abort");
+                "POST /v1/config-rollouts/" + enforced.done(staged).path("id").asString() + ":abort");
         await().until(() -> found("text=orders/prod/limit9").toString().contains("was aborted"));
         assertFalse(found("text=shop/prod/limit9").toString().contains("was aborted"));
     }

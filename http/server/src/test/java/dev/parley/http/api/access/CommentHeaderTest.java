@@ -2,10 +2,10 @@ package dev.parley.http.api.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The header Parley-Comment stands in for a request's own comment. Bodies are written with single quotes in place of double quotes. */
 final class CommentHeaderTest {
@@ -26,7 +26,7 @@ final class CommentHeaderTest {
     }
 
     private String firstItem(String path, String field) {
-        return enforced.done("GET " + path).at("/items/0/" + field).asText();
+        return enforced.done("GET " + path).at("/items/0/" + field).asString("");
     }
 
     @Test
@@ -43,16 +43,16 @@ final class CommentHeaderTest {
     void aRolloutAndAReviewUseItWhenTheyBeginAndEnd() {
         JsonNode review =
                 commented("POST", "/v1/config-reviews", "{" + CHANGE + "}").json();
-        commented("POST", "/v1/config-reviews/" + review.path("id").asText() + ":reject", "");
+        commented("POST", "/v1/config-reviews/" + review.path("id").asString() + ":reject", "");
         JsonNode rollout = commented(
                         "POST", "/v1/config-rollouts", "{" + CHANGE + ",'stages':[{'labels':'zone=a','for':'1h'}]}")
                 .json();
-        commented("POST", "/v1/config-rollouts/" + rollout.path("id").asText() + ":abort", "");
+        commented("POST", "/v1/config-rollouts/" + rollout.path("id").asString() + ":abort", "");
 
         JsonNode rejected =
-                enforced.done("GET /v1/config-reviews/" + review.path("id").asText());
-        assertEquals("why", rejected.path("comment").asText());
-        assertEquals("why", rejected.path("reason").asText());
+                enforced.done("GET /v1/config-reviews/" + review.path("id").asString());
+        assertEquals("why", rejected.path("comment").asString());
+        assertEquals("why", rejected.path("reason").asString());
         assertEquals("why", firstItem("/v1/config-rollouts", "comment"));
         assertEquals("why", firstItem("/v1/config-rollouts", "reason"));
     }

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.overview.PipelineWrites;
 import dev.parley.http.server.HttpReply;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The requests behind the console's pages for services, as a developer who may read only a part of the configuration. */
 class ConfigOverviewTest {
@@ -32,11 +32,11 @@ class ConfigOverviewTest {
             enforced.done("PUT /v1/config/" + path + " 1");
         }
         assertEquals(
-                List.of("_base", "staging"), read("GET /v1/config-overview").findValuesAsText("profile"));
-        assertEquals(List.of("b", "c"), read(STAGING).findValuesAsText("name"));
+                List.of("_base", "staging"), read("GET /v1/config-overview").findValuesAsString("profile"));
+        assertEquals(List.of("b", "c"), read(STAGING).findValuesAsString("name"));
         assertEquals(
                 "[\"application/_base/\"]", read(STAGING).get("hidden_layers").toString());
-        assertEquals(List.of("b", "c"), read(STAGING + ",prod").findValuesAsText("name"));
+        assertEquals(List.of("b", "c"), read(STAGING + ",prod").findValuesAsString("name"));
         assertEquals(
                 403,
                 enforced.send("GET /v1/config-overview/orders?profiles=prod", developer)
@@ -45,7 +45,7 @@ class ConfigOverviewTest {
         for (String instance : List.of("orders?profiles=prod", "billing?profiles=staging", "orders?profiles=staging")) {
             enforced.done("GET /v1/config-apps/" + instance + "&client=web-1");
         }
-        assertEquals(List.of("1"), read("GET /v1/config-instances").findValuesAsText("current"));
+        assertEquals(List.of("1"), read("GET /v1/config-instances").findValuesAsString("current"));
     }
 
     @Test
@@ -61,17 +61,17 @@ class ConfigOverviewTest {
         }
 
         JsonNode found = read("GET /v1/config-names?find=DB_POOL");
-        assertEquals(List.of("db.pool", "ADB_POOL", "db.poolSize"), found.findValuesAsText("name"));
+        assertEquals(List.of("db.pool", "ADB_POOL", "db.poolSize"), found.findValuesAsString("name"));
         assertEquals("[\"_base\",\"staging\"]", found.at("/items/0/profiles").toString());
         assertFalse(found.get("truncated").asBoolean());
-        assertEquals(List.of(), read("GET /v1/config-names?find=orders").findValuesAsText("name"));
+        assertEquals(List.of(), read("GET /v1/config-names?find=orders").findValuesAsString("name"));
 
         JsonNode best = enforced.done("GET /v1/config-names?find=pool&limit=1");
-        assertEquals(List.of("billing"), best.findValuesAsText("application"));
+        assertEquals(List.of("billing"), best.findValuesAsString("application"));
         assertTrue(best.get("truncated").asBoolean());
         assertEquals(
                 List.of("billing"),
-                enforced.done("GET /v1/config-names?find=pool%20bill").findValuesAsText("application"));
+                enforced.done("GET /v1/config-names?find=pool%20bill").findValuesAsString("application"));
     }
 
     @Test
@@ -83,11 +83,11 @@ class ConfigOverviewTest {
         enforced.done("PUT /v1/config/orders/prod/pool 1");
 
         JsonNode cut = enforced.done("GET /v1/config-names?find=pool");
-        assertEquals(List.of(), cut.findValuesAsText("name"));
+        assertEquals(List.of(), cut.findValuesAsString("name"));
         assertTrue(cut.get("truncated").asBoolean());
         assertEquals(
                 List.of("pool"),
-                enforced.done("GET /v1/config-names?find=pool%20orders").findValuesAsText("name"));
+                enforced.done("GET /v1/config-names?find=pool%20orders").findValuesAsString("name"));
     }
 
     @Test
@@ -97,20 +97,20 @@ class ConfigOverviewTest {
         enforced.done("PUT /v1/config-protections?profiles=prod {}");
         enforced.done("PUT /v1/config-freezes?prefix=orders/s");
         JsonNode layers = read("GET /v1/config-overview?application=orders");
-        assertEquals(List.of("true", "false"), layers.findValuesAsText("protected"));
-        assertEquals(List.of("false", "true"), layers.findValuesAsText("frozen"));
+        assertEquals(List.of("true", "false"), layers.findValuesAsString("protected"));
+        assertEquals(List.of("false", "true"), layers.findValuesAsString("frozen"));
     }
 
     @Test
     void aStoppedRolloutIsShownUntilItsLayerChanges() {
         String id = enforced.done("""
-                POST /v1/config-rollouts {"changes":[{"path":"orders/staging/a","value":2}],"stages":[{"percent":100,"for":"1h"}]}""").get("id").asText();
-        assertEquals(List.of("running"), read("GET /v1/config-overview").findValuesAsText("state"));
+                POST /v1/config-rollouts {"changes":[{"path":"orders/staging/a","value":2}],"stages":[{"percent":100,"for":"1h"}]}""").get("id").asString();
+        assertEquals(List.of("running"), read("GET /v1/config-overview").findValuesAsString("state"));
         enforced.done("""
                 POST /v1/config-trials {"rollout":%s,"client":"web-1","session":"s","status":"rejected"}""".formatted(id));
-        assertEquals(List.of("stopped"), read("GET /v1/config-overview").findValuesAsText("state"));
+        assertEquals(List.of("stopped"), read("GET /v1/config-overview").findValuesAsString("state"));
         enforced.done("PUT /v1/config/orders/staging/a 3");
-        assertEquals(List.of(), read("GET /v1/config-overview").findValuesAsText("state"));
+        assertEquals(List.of(), read("GET /v1/config-overview").findValuesAsString("state"));
     }
 
     @Test
@@ -118,7 +118,7 @@ class ConfigOverviewTest {
         enforced.done("PUT /v1/config/orders/staging/a 1");
         assertFalse(read(STAGING).has("pipeline"));
         enforced.done("PUT /v1/config/orders/staging/a?comment=" + PipelineWrites.COMMENT.replace(" ", "%20") + " 2");
-        assertEquals("ann", read(STAGING).at("/pipeline/author").asText());
+        assertEquals("ann", read(STAGING).at("/pipeline/author").asString());
 
         long deployed = enforced.send(
                         "PUT /v1/config/orders/staging/a?comment=merged 3", enforced.user("pipeline", "write config *"))

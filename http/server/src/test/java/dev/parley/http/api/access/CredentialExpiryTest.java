@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.NodeTls;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Requests that are open when their credential expires. The server's clock moves only when a test moves it, so no wait times out. */
 @Tag("slow")
@@ -72,7 +72,7 @@ final class CredentialExpiryTest {
         node.useNewestFormat();
         enforced = new EnforcedServer(TestServer.start(node.replica(), now, TestServer::destinations, config));
         lasting = enforced.user("orders", "read key orders/*", "write key orders/*", "read config *", "write lock *");
-        expiring = "Authorization: Bearer " + newToken().path("token").asText();
+        expiring = "Authorization: Bearer " + newToken().path("token").asString();
     }
 
     @AfterEach
@@ -167,7 +167,7 @@ final class CredentialExpiryTest {
         String ticket = enforced.send("POST /v1/access/tickets", expiring)
                 .json()
                 .path("ticket")
-                .asText();
+                .asString();
         String line = "{\"put\":{\"key\":\"orders/loaded\",\"value\":\"1\"}}\n";
         List<Exchange> streams = List.of(
                 new Exchange(WATCH, expiring).expect("bookmark"),
@@ -237,11 +237,11 @@ final class CredentialExpiryTest {
     void aBodyThatArrivesAfterTheEndOfItsTokenIsNotWritten() throws Exception {
         JsonNode token = newToken();
         Exchange revoked = delayedPut(
-                "orders/revoked", "Authorization: Bearer " + token.path("token").asText());
+                "orders/revoked", "Authorization: Bearer " + token.path("token").asString());
         Exchange expired = delayedPut("orders/expired", expiring);
         Exchange valid = delayedPut("orders/valid", lasting);
 
-        enforced.done("DELETE /v1/access/tokens/" + token.path("id").asText());
+        enforced.done("DELETE /v1/access/tokens/" + token.path("id").asString());
         revoked.send("x").expect("HTTP/1.1 401");
         expire();
         expired.send("x").expect("HTTP/1.1 401");
@@ -249,7 +249,7 @@ final class CredentialExpiryTest {
 
         assertEquals(
                 List.of("orders/valid"),
-                enforced.done("GET /v1/kv?prefix=orders/").findValuesAsText("key"));
+                enforced.done("GET /v1/kv?prefix=orders/").findValuesAsString("key"));
     }
 
     @Test
@@ -274,10 +274,10 @@ final class CredentialExpiryTest {
         enforced.done("PUT /v1/access/users/orders {\"password\":\"secret\"}");
         String login = enforced.done("POST /v3/auth/authenticate {\"name\":\"orders\",\"password\":\"secret\"}")
                 .path("token")
-                .asText();
+                .asString();
         String laterExpiry = enforced.done("POST /v1/access/tokens {\"user\":\"orders\",\"ttl\":\"11m\"}")
                 .path("token")
-                .asText();
+                .asString();
         String create = "{\"create_request\":{\"key\":\"b3JkZXJzLzE=\"}}";
         Exchange stream = new Exchange(
                         "POST /v3/watch", "Authorization: " + login, "Content-Length: " + create.length())

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.secret.StoredCredential;
 import dev.parley.http.server.HttpReply;
@@ -19,6 +18,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The URL of a hook and the client secret of an issuer are passwords. */
 @Tag("slow")
@@ -36,7 +36,7 @@ final class CredentialSealingTest {
     }
 
     private static void save(TestServer server) {
-        assertEquals(URL, server.put("/v1/hooks/chat", HOOK).json().path("url").asText());
+        assertEquals(URL, server.put("/v1/hooks/chat", HOOK).json().path("url").asString());
         HttpReply issuer = server.put("/v1/access/issuers/corp", ISSUER);
         assertEquals(2, issuer.status() / 100, issuer::toString);
     }
@@ -83,17 +83,18 @@ final class CredentialSealingTest {
             long revision = rotated.get("/v1/hooks").revision();
             assertEquals(List.of(204, 204), reseal(rotated));
             assertEquals(revision, rotated.get("/v1/hooks").revision());
-            assertEquals(URL, rotated.get("/v1/hooks/chat").json().path("url").asText());
+            assertEquals(URL, rotated.get("/v1/hooks/chat").json().path("url").asString());
             assertEquals(
                     "k1",
                     rotated.get("/v1/access/issuers/corp")
                             .json()
                             .at("/key_ids/0")
-                            .asText());
+                            .asString());
 
             assertEquals(List.of(503, 503), reseal(old));
             JsonNode unopenable = old.get("/v1/hooks/chat").json();
-            assertTrue(unopenable.path("silent").asText().contains(keys(2).ids().getFirst()), unopenable::toString);
+            assertTrue(
+                    unopenable.path("silent").asString().contains(keys(2).ids().getFirst()), unopenable::toString);
             assertEquals(
                     2, old.get("/v1/health").json().at("/secrets/unopenable").asInt());
         }
@@ -106,7 +107,7 @@ final class CredentialSealingTest {
         assertTrue(StoredCredential.ofIssuer("chat", sealed).problem(keys(1)).isPresent());
         try (TestServer server = TestServer.start()) {
             HttpReply refused = server.put("/v1/access/issuers/corp", ISSUER.replace("secret-4711", sealed));
-            assertEquals("/client_secret", refused.json().path("field").asText());
+            assertEquals("/client_secret", refused.json().path("field").asString());
         }
     }
 
@@ -122,7 +123,7 @@ final class CredentialSealingTest {
                     enforced.send("GET /v1/hooks/chat", owner)
                             .json()
                             .path("url")
-                            .asText());
+                            .asString());
             for (String path : List.of("hooks", "hooks/chat", "config-secrets")) {
                 HttpReply reply = enforced.send("GET /v1/" + path, auditor);
                 assertEquals(200, reply.status());
@@ -133,7 +134,7 @@ final class CredentialSealingTest {
             String masked = enforced.send("GET /v1/hooks/chat", auditor)
                     .json()
                     .path("url")
-                    .asText();
+                    .asString();
             HttpReply refused = enforced.send("PUT /v1/hooks/chat " + HOOK.replace(URL, masked), owner);
             assertEquals(400, refused.status());
             assertTrue(refused.body().contains("masked"), refused::body);
@@ -150,15 +151,15 @@ final class CredentialSealingTest {
             String id = enforced.done("POST /v1/config-reviews {\"changes\":[{\"path\":\"orders/prod/pin\",\"value\":"
                             + sealed + "},{\"path\":\"billing/prod/pool\",\"value\":1}]}")
                     .path("id")
-                    .asText();
+                    .asString();
             try (TestServer rotated = TestServer.start(enforced.server().node().replica(), keys(2, 1))) {
                 await().until(() -> rotated.get("/v1/status").status() == 401);
                 Function<String, JsonNode> pending = user -> rotated.get("/v1/config-secrets?readable=true", user)
                         .json()
                         .path("pending");
-                assertEquals(List.of(id), pending.apply(enforced.root()).findValuesAsText("review"));
-                assertEquals(List.of("orders/prod/pin"), pending.apply(orders).findValuesAsText("path"));
-                assertEquals(List.of(), pending.apply(orders).findValuesAsText("review"));
+                assertEquals(List.of(id), pending.apply(enforced.root()).findValuesAsString("review"));
+                assertEquals(List.of("orders/prod/pin"), pending.apply(orders).findValuesAsString("path"));
+                assertEquals(List.of(), pending.apply(orders).findValuesAsString("review"));
                 assertTrue(pending.apply(stranger).isMissingNode());
 
                 enforced.done("POST /v1/config-reviews/" + id + ":reject");
@@ -188,7 +189,7 @@ final class CredentialSealingTest {
             }
             assertNotEquals(before, stored(node).getFirst().stored());
             assertEquals(
-                    "owner", enforced.done("GET /v1/hooks/chat").path("user").asText());
+                    "owner", enforced.done("GET /v1/hooks/chat").path("user").asString());
         }
     }
 }

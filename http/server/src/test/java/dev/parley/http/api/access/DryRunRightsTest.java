@@ -29,8 +29,8 @@ class DryRunRightsTest {
                             .status());
 
             var refusal = enforced.send(release("", "app/a", ""), reader).json();
-            assertEquals("write config *", refusal.get("missing").asText());
-            assertTrue(refusal.get("detail").asText().contains("for only the names"), refusal::toString);
+            assertEquals("write config *", refusal.get("missing").asString());
+            assertTrue(refusal.get("detail").asString().contains("for only the names"), refusal::toString);
 
             String writer = enforced.user("writer", "read config app/*", "write config *");
             String since = "\"],\"since\":" + enforced.server().revision() + "}";

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.message.Cursor;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** A cluster that enforces rights, in which orders may read and write below {@code orders/}. */
 final class EnforcedRightsTest {
@@ -78,7 +78,7 @@ final class EnforcedRightsTest {
     private static String token(String user, String... headers) {
         HttpReply made = server.post("/v1/access/tokens", "{\"user\":\"" + user + "\"}", headers);
         assertEquals(201, made.status(), made::body);
-        return "Authorization: Bearer " + made.json().path("token").asText();
+        return "Authorization: Bearer " + made.json().path("token").asString();
     }
 
     /** Anybody can make the checksum of a cursor. */
@@ -99,7 +99,7 @@ final class EnforcedRightsTest {
     void aNewPasswordEndsWhatTheOldOneGave() {
         server.put("/v1/access/users/eve", "{\"roles\":[\"app\"],\"password\":\"old\"}", root);
         HttpReply login = server.post("/v3/auth/authenticate", "{\"name\":\"eve\",\"password\":\"old\"}");
-        String token = "Authorization: " + login.json().path("token").asText();
+        String token = "Authorization: " + login.json().path("token").asString();
         assertEquals(404, server.get("/v1/kv/orders/none", token).status());
         server.put("/v1/access/users/eve", "{\"roles\":[\"app\"]}", root);
         assertEquals(404, server.get("/v1/kv/orders/none", token).status(), "the password is the same");
@@ -113,11 +113,11 @@ final class EnforcedRightsTest {
         role("read key orders/*", "write lock orders");
         JsonNode token =
                 server.post("/v1/access/tokens", "{\"user\":\"orders\"}", root).json();
-        String client = "Authorization: Bearer " + token.path("token").asText();
+        String client = "Authorization: Bearer " + token.path("token").asString();
         String revision = server.put("/v1/kv/orders/awaited", "1", root)
                 .json()
                 .path("revision")
-                .asText();
+                .asString();
         HttpReply held = server.post("/v1/locks/orders", "{\"owner\":\"a\",\"ttl\":\"60s\"}", root);
         assertEquals(2, held.status() / 100, held::body);
         List<Callable<HttpReply>> waiting = List.of(
@@ -135,7 +135,7 @@ final class EnforcedRightsTest {
                                     .size()
                             == 1);
             if (revoked.equals("token")) {
-                server.delete("/v1/access/tokens/" + token.path("id").asText(), root);
+                server.delete("/v1/access/tokens/" + token.path("id").asString(), root);
             } else {
                 role("read key other");
             }
@@ -170,13 +170,13 @@ final class EnforcedRightsTest {
     void eachRequestOfAConnectionIsJudgedByWhatItShows() throws IOException {
         JsonNode made =
                 server.post("/v1/access/tokens", "{\"user\":\"ann\"}", root).json();
-        String ann = "Authorization: Bearer " + made.path("token").asText();
+        String ann = "Authorization: Bearer " + made.path("token").asString();
         try (Socket connection = server.connect()) {
             List<Integer> statuses = new ArrayList<>();
             for (String shown : List.of(ann, ann, orders, orders, ann, "Accept: */*", ann + "0", ann)) {
                 statuses.add(status(connection, shown));
             }
-            server.delete("/v1/access/tokens/" + made.path("id").asText(), root);
+            server.delete("/v1/access/tokens/" + made.path("id").asString(), root);
             statuses.add(status(connection, ann));
             assertEquals(List.of(404, 404, 403, 403, 404, 401, 401, 404, 401), statuses);
         }
@@ -192,7 +192,7 @@ final class EnforcedRightsTest {
     void aTokenThatWasUsedEndsWhenItsTimeIsOver() {
         JsonNode made =
                 server.post("/v1/access/tokens", "{\"ttl\":\"3s\"}", orders).json();
-        String token = "Authorization: Bearer " + made.path("token").asText();
+        String token = "Authorization: Bearer " + made.path("token").asString();
         assertEquals(404, server.get("/v1/kv/orders/none", token).status());
         await().until(() -> server.get("/v1/kv/orders/none", token).status() == 401);
     }
@@ -201,7 +201,7 @@ final class EnforcedRightsTest {
     void aTokenMakesNoneThatOutlivesIt() {
         JsonNode brief =
                 server.post("/v1/access/tokens", "{\"ttl\":\"1h\"}", orders).json();
-        String token = "Authorization: Bearer " + brief.path("token").asText();
+        String token = "Authorization: Bearer " + brief.path("token").asString();
         assertEquals(
                 403, server.post("/v1/access/tokens", "{\"ttl\":\"2h\"}", token).status());
         HttpReply next = server.post("/v1/access/tokens", "{}", token);
@@ -230,9 +230,9 @@ final class EnforcedRightsTest {
         String mine = server.put("/v1/kv/orders/1", "x", orders)
                 .json()
                 .path("revision")
-                .asText();
+                .asString();
         String other =
-                server.put("/v1/kv/prices", "x", root).json().path("revision").asText();
+                server.put("/v1/kv/prices", "x", root).json().path("revision").asString();
         assertEquals(200, server.get("/v1/proof?revision=" + mine, orders).status());
         assertEquals(403, server.get("/v1/proof?revision=" + other, orders).status());
         assertEquals(200, server.get("/v1/proof?revision=" + other, root).status());

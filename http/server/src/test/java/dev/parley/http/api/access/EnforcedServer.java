@@ -3,10 +3,10 @@ package dev.parley.http.api.access;
 import static dev.parley.store.GenerousWaits.awaitEagerly;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** A server that enforces rights, and an administrator who makes users. */
 final class EnforcedServer implements AutoCloseable {
@@ -52,7 +52,7 @@ final class EnforcedServer implements AutoCloseable {
     String token(String user, String... headers) {
         HttpReply made = server.post("/v1/access/tokens", "{\"user\":\"" + user + "\"}", headers);
         assertEquals(201, made.status(), made::body);
-        return "Authorization: Bearer " + made.json().path("token").asText();
+        return "Authorization: Bearer " + made.json().path("token").asString();
     }
 
     /** Makes a user with a role of the same name. @return as {@link #token} */

@@ -35,15 +35,15 @@ class HiddenRejectionReasonsTest {
 
     @Test
     void readsAndReportsHideTheReason() {
-        String id = start().json().get("id").asText();
+        String id = start().json().get("id").asString();
         enforced.done("GET /v1/config-apps/orders?profiles=prod&client=web-1,zone=a");
         enforced.done(report(id, "web-1", "rejected", REASON));
 
         for (String request : List.of("GET /v1/config-instances/orders", report(id, "web-1", "trying", ""))) {
-            assertEquals(List.of(REASON), enforced.done(request).findValuesAsText("reason"));
+            assertEquals(List.of(REASON), enforced.done(request).findValuesAsString("reason"));
             assertEquals(
                     List.of("it rejected roll-out " + id),
-                    enforced.send(request, partialReader).json().findValuesAsText("reason"));
+                    enforced.send(request, partialReader).json().findValuesAsString("reason"));
         }
         enforced.done(report(id, "web-2", "rejected", REASON));
         for (String request : List.of(
@@ -55,13 +55,13 @@ class HiddenRejectionReasonsTest {
 
     @Test
     void aRepeatedStartHidesTheReason() {
-        String id = start().json().get("id").asText();
+        String id = start().json().get("id").asString();
         enforced.done(report(id, "web-1", "rejected", REASON));
         enforced.done(report(id, "web-2", "rejected", REASON));
 
         HttpReply repeated = start();
 
-        assertEquals("stopped", repeated.json().path("state").asText(), repeated::body);
+        assertEquals("stopped", repeated.json().path("state").asString(), repeated::body);
         assertFalse(repeated.body().contains(REASON), repeated::body);
     }
 }

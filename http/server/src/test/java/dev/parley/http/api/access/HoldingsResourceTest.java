@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ProcessNode;
@@ -24,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 final class HoldingsResourceTest {
     private static final String HOLDINGS = "/v1/access/users/bob/holdings";
@@ -56,8 +56,8 @@ final class HoldingsResourceTest {
         return done("GET " + HOLDINGS, reader)
                 .path("holdings")
                 .valueStream()
-                .map(entry -> entry.path("owner").asText() + ": " + entry.path("count") + " "
-                        + entry.path("kind").asText())
+                .map(entry -> entry.path("owner").asString() + ": " + entry.path("count") + " "
+                        + entry.path("kind").asString())
                 .toList();
     }
 
@@ -89,9 +89,9 @@ final class HoldingsResourceTest {
                         .filter(entry -> !own.contains(entry))
                         .toList());
         JsonNode leases = enforced.done("GET /v1/leases?owner=bob").path("items");
-        assertEquals(List.of("bob (deleted)", "bob (deleted)", "bob"), leases.findValuesAsText("owner"));
-        assertEquals("bob/old", leases.at("/0/keys/0").asText());
-        assertEquals("lock/bob", leases.at("/1/locks/0").asText());
+        assertEquals(List.of("bob (deleted)", "bob (deleted)", "bob"), leases.findValuesAsString("owner"));
+        assertEquals("bob/old", leases.at("/0/keys/0").asString());
+        assertEquals("lock/bob", leases.at("/1/locks/0").asString());
 
         assertEquals(2, release("kind=leases&deleted=true"));
         assertEquals(1, release("kind=hooks&deleted=true"));
@@ -116,7 +116,7 @@ final class HoldingsResourceTest {
         return server.done("GET /v1/processes")
                 .path("items")
                 .valueStream()
-                .map(process -> process.path("name").asText())
+                .map(process -> process.path("name").asString())
                 .toList();
     }
 
@@ -170,7 +170,7 @@ final class HoldingsResourceTest {
         assertEquals(ReleasePage.ITEMS_MAX, first.path("released").asInt());
         assertTrue(first.path("more").asBoolean());
         JsonNode last = enforced.done("DELETE " + HOLDINGS + "?kind=leases&after="
-                + first.path("next").asText());
+                + first.path("next").asString());
         assertEquals(10, last.path("released").asInt());
         assertFalse(last.path("more").asBoolean());
         assertEquals(
@@ -232,8 +232,8 @@ final class HoldingsResourceTest {
 
             assertEquals(
                     List.of("bob", "bob"),
-                    enforced.done("GET /v1/members/n2/load").findValuesAsText("user"));
-            assertEquals(List.of(), done("GET /v1/members/n2/load", monitor).findValuesAsText("user"));
+                    enforced.done("GET /v1/members/n2/load").findValuesAsString("user"));
+            assertEquals(List.of(), done("GET /v1/members/n2/load", monitor).findValuesAsString("user"));
         } finally {
             other.stop(0);
         }

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ClusterEvents;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** The permissions {@code incident} and {@code schema} over HTTP. Requests are written with single quotes in place of double quotes. */
 @Tag("slow")
@@ -92,7 +92,7 @@ final class IncidentPermissionTest {
         refused("frozen", lea, RELEASE + " {'changes':[" + OLD_POOL + "]}");
 
         ok(lea, RELEASE + restoring(good, OLD_POOL));
-        assertEquals("lea", lastChange().path("author").asText());
+        assertEquals("lea", lastChange().path("author").asString());
         assertEquals(good, lastChange().path("restores").asLong());
         assertEquals(1, rollbackEvents());
         ok(lea, "DELETE /v1/config-freezes?profiles=prod");
@@ -106,6 +106,14 @@ final class IncidentPermissionTest {
         ok(lea, RELEASE + restoring(good, OLD_POOL));
         assertFalse(lastChange().has("restores"));
         assertEquals(0, rollbackEvents());
+    }
+
+    @Test
+    void aRollbackMayLackTrailingZeroesAsJavaScriptPassesItOn() {
+        long revision = force("{'path':'orders/prod/limits','value':{'ratio':1.50}}");
+        force("{'path':'orders/prod/limits','value':{'ratio':2}}");
+        ok(lea, RELEASE + restoring(revision, "{'path':'orders/prod/limits','value':{'ratio':1.5}}"));
+        assertEquals(revision, lastChange().path("restores").asLong());
     }
 
     @Test
@@ -133,7 +141,7 @@ final class IncidentPermissionTest {
         String stages = "'stages':[{'percent':100,'for':'1h'}]";
         JsonNode rollout =
                 ok(root, "POST /v1/config-rollouts?emergency=test {'changes':[" + tried + "]," + stages + "}");
-        ok(lea, "POST /v1/config-rollouts/" + rollout.path("id").asText() + ":abort");
+        ok(lea, "POST /v1/config-rollouts/" + rollout.path("id").asString() + ":abort");
         for (String body : List.of(
                 restoring(rollout.path("revision").asLong(), tried),
                 restoring(good, OLD_POOL, "{'path':'orders/prod/new','value':1}"),

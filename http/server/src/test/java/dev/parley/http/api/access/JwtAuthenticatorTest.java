@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -44,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** JWTs over HTTP, against a provider in this JVM. The server's clock moves only when a test moves it. */
 @Tag("slow")
@@ -275,7 +275,7 @@ final class JwtAuthenticatorTest {
         assertRefused("match no user", TestProvider.sign(key, claims()));
         enforced.done(putUser("orders-staging", "staging", "'sub':'shop:orders'"));
         HttpReply caller = enforced.send("GET /v1/access", bearer(TestProvider.sign(key, claims())));
-        assertEquals("orders-staging", caller.json().path("user").asText());
+        assertEquals("orders-staging", caller.json().path("user").asString());
     }
 
     @Test
@@ -329,7 +329,7 @@ final class JwtAuthenticatorTest {
                         enforced.send(request, enforced.root())
                                 .json()
                                 .path("field")
-                                .asText(),
+                                .asString(),
                         request));
         assertEquals(
                 404,
@@ -347,7 +347,7 @@ final class JwtAuthenticatorTest {
         String ticket = enforced.send("POST /v1/access/tickets", bearer(jwt()))
                 .json()
                 .path("ticket")
-                .asText();
+                .asString();
         URI watch = URI.create(
                 "http://127.0.0.1:" + enforced.server().port() + "/v1/watch?prefix=orders/&ticket=" + ticket);
         Iterator<String> lines = http.send(HttpRequest.newBuilder(watch).build(), HttpResponse.BodyHandlers.ofLines())

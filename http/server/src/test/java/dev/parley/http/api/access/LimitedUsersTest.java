@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What users with few rights get, subject by subject. Each line of a table is a status, a method, a path and perhaps a body. Whatever is
@@ -199,7 +199,7 @@ final class LimitedUsersTest {
         enforced.role("conflicts", "write config *", "read config *");
         for (String path : List.of("beside", "rolled")) {
             HttpReply conflict = enforced.send("PUT /v1/config/" + path + " 1", user);
-            assertEquals(path + "/hidden", conflict.json().path("path").asText());
+            assertEquals(path + "/hidden", conflict.json().path("path").asString());
         }
     }
 
@@ -209,11 +209,11 @@ final class LimitedUsersTest {
         String lease = enforced.send("POST /v1/leases {\"ttl\":\"1h\"}", owner)
                 .json()
                 .path("id")
-                .asText();
+                .asString();
         String empty = enforced.send("POST /v1/leases {\"ttl\":\"1h\"}", owner)
                 .json()
                 .path("id")
-                .asText();
+                .asString();
         done("PUT /v1/kv/hidden-tied?lease=" + lease + " x");
         assertTable(owner, """
             201 PUT /v1/kv/owner/1?lease=%1$s x
@@ -250,7 +250,7 @@ final class LimitedUsersTest {
         String lease = enforced.send("POST /v1/locks/holder {\"owner\":\"a\",\"ttl\":\"1h\"}", holder)
                 .json()
                 .path("lease")
-                .asText();
+                .asString();
         assertTable(holder, """
             200 GET /v1/leases/%1$s
             200 POST /v3/lease/timetolive {"ID":"%1$s"}
@@ -311,9 +311,9 @@ final class LimitedUsersTest {
 
     @Test
     void exportsBackupsHistoryAndProofs() {
-        String hidden = done("PUT /v1/kv/hidden/e hidden").path("revision").asText();
+        String hidden = done("PUT /v1/kv/hidden/e hidden").path("revision").asString();
         done("PUT /v1/kv/export/1 x");
-        String mine = done("PUT /v1/kv/export/1 y").path("revision").asText();
+        String mine = done("PUT /v1/kv/export/1 y").path("revision").asString();
         assertTable(user("export", "read key export/*", "write key export/*"), """
             200 GET /v1/export?prefix=export/
             403 GET /v1/export
@@ -352,7 +352,7 @@ final class LimitedUsersTest {
         String theirs = done("POST /v1/config-rollouts "
                         + begin.formatted("hidden-conf/b").replace(":1}", ":\"hidden\"}"))
                 .path("id")
-                .asText();
+                .asString();
         String user = user("conf", "read config conf/*", "write config conf/*");
         assertTable(user, """
             200 GET /v1/config?prefix=conf/
@@ -383,7 +383,7 @@ final class LimitedUsersTest {
             """.formatted(change.formatted("conf/a")));
         HttpReply begun = enforced.server().post("/v1/config-rollouts", begin.formatted("conf/a"), writer);
         assertEquals(201, begun.status(), begun::body);
-        String id = begun.json().path("id").asText();
+        String id = begun.json().path("id").asString();
         assertTable(writer, """
             200 POST /v1/config-rollouts/%1$s:pause
             403 GET /v1/config-rollouts/%1$s
@@ -422,14 +422,14 @@ final class LimitedUsersTest {
 
     @Test
     void leasesAndLocks() {
-        String lease = done("POST /v1/leases {\"ttl\":\"1h\"}").path("id").asText();
+        String lease = done("POST /v1/leases {\"ttl\":\"1h\"}").path("id").asString();
         done("PUT /v1/kv/hidden/l?lease=" + lease + " x");
         String held = done("POST /v1/locks/hidden {\"owner\":\"hidden\",\"ttl\":\"1h\"}")
                 .path("token")
-                .asText();
+                .asString();
         String mine = done("POST /v1/locks/locks {\"owner\":\"a\",\"ttl\":\"1h\"}")
                 .path("token")
-                .asText();
+                .asString();
         assertTable(
                 user("locks", "read key locks/*", "write key locks/*", "read lock locks", "write lock locks"),
                 """
@@ -450,7 +450,7 @@ final class LimitedUsersTest {
     @Test
     void etcdsApi() {
         String lease =
-                done("POST /v3/lease/grant {\"TTL\":\"3600\"}").path("ID").asText();
+                done("POST /v3/lease/grant {\"TTL\":\"3600\"}").path("ID").asString();
         String key = base64("hidden/v3");
         done("POST /v3/kv/put {\"key\":\"" + key + "\",\"value\":\"" + base64("hidden") + "\",\"lease\":\"" + lease
                 + "\"}");
@@ -543,6 +543,6 @@ final class LimitedUsersTest {
                 enforced.send("GET /v1/config?readable=true", user).json().toString());
         JsonNode newest = enforced.send("GET /v1/config-history?prefix=&readable=true&limit=1", user)
                 .json();
-        assertEquals(List.of("env/live/pool"), newest.findValuesAsText("path"));
+        assertEquals(List.of("env/live/pool"), newest.findValuesAsString("path"));
     }
 }

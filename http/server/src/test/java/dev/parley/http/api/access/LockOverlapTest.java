@@ -14,7 +14,7 @@ final class LockOverlapTest {
         HttpReply grant = enforced.server()
                 .post("/v1/semaphores/job", "{\"owner\":\"" + owner + "\",\"ttl\":\"1h\",\"limit\":9}", headers);
         assertEquals(201, grant.status(), grant::body);
-        return grant.json().path("also_held_as").asText();
+        return grant.json().path("also_held_as").asString();
     }
 
     @Test

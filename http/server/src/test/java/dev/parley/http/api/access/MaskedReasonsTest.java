@@ -45,7 +45,7 @@ final class MaskedReasonsTest {
 
         assertEquals(
                 "denied: ***",
-                enforced.done("GET /v1/config-acks").at("/items/0/reason").asText());
+                enforced.done("GET /v1/config-acks").at("/items/0/reason").asString());
     }
 
     private String rollOutSecret() {
@@ -53,11 +53,11 @@ final class MaskedReasonsTest {
         return enforced.done("POST /v1/config-rollouts "
                         + plan.formatted(seal("orders/prod/", "grey-crane")).replace('\'', '"'))
                 .path("id")
-                .asText();
+                .asString();
     }
 
     private List<String> reasons(String path) {
-        return enforced.done("GET " + path).findValuesAsText("reason").stream()
+        return enforced.done("GET " + path).findValuesAsString("reason").stream()
                 .distinct()
                 .toList();
     }

@@ -56,6 +56,6 @@ final class NewTokenOnLaggingNodeTest {
                 + server.post("/v1/access/tokens", "{\"user\":\"ann\"}", headers)
                         .json()
                         .path("token")
-                        .asText();
+                        .asString();
     }
 }

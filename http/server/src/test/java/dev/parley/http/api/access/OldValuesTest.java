@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The old values in the history of the configuration. Requests are written with single quotes in place of double quotes. */
 final class OldValuesTest {
@@ -36,7 +36,7 @@ final class OldValuesTest {
         String id = done("POST /v1/config-rollouts {'changes':[{'path':'" + PATH + "'," + change
                         + "}],'stages':[{'labels':'zone=a','for':'1h'}]}")
                 .path("id")
-                .asText();
+                .asString();
         done("POST /v1/config-rollouts/" + id + ":" + end);
     }
 
@@ -45,7 +45,7 @@ final class OldValuesTest {
                 .path("items")
                 .valueStream()
                 .map(item -> Stream.of("type", "previous", "value", "reverted", "old_values_omitted")
-                        .map(field -> item.path(field).asText("-"))
+                        .map(field -> item.path(field).asString("-"))
                         .collect(Collectors.joining(" ")))
                 .toList()
                 .reversed();
@@ -93,7 +93,7 @@ final class OldValuesTest {
             assertTrue(
                     seen.at("/items/0").has("previous") && seen.at("/items/1").has("reverted"), seen::toString);
             assertFalse(seen.toString().contains("planted"), seen::toString);
-            assertEquals("planted-stable", done(HISTORY).at("/items/0/previous").asText());
+            assertEquals("planted-stable", done(HISTORY).at("/items/0/previous").asString());
         }
     }
 

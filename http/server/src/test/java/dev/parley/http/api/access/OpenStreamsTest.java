@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.parley.http.etcd.message.Empty;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Streams that were open before a right changed. Without that they would say something after 15 s, and go on. */
 @Tag("slow")
@@ -231,10 +231,10 @@ final class OpenStreamsTest {
     void aStreamOfKeepalivesEndsWithItsToken() throws Exception {
         JsonNode made = enforced.done("POST /v1/access/tokens {\"user\":\"ann\"}");
         GrpcClient.Call call = grpc.callAs(
-                "etcdserverpb.Lease/LeaseKeepAlive", made.path("token").asText());
+                "etcdserverpb.Lease/LeaseKeepAlive", made.path("token").asString());
         call.send(LeaseKeepAliveRequest.newBuilder().setID(1).build()).next(Empty.getDefaultInstance());
         assertFalse(call.ended().isDone());
-        enforced.done("DELETE /v1/access/tokens/" + made.path("id").asText());
+        enforced.done("DELETE /v1/access/tokens/" + made.path("id").asString());
         assertEquals("7", call.end().get("grpc-status"));
     }
 
@@ -339,7 +339,7 @@ final class OpenStreamsTest {
         socket.send("{\"type\":\"message\",\"text\":\"kept\"}").expect("\"ack\"");
         assertEquals(
                 List.of("kept"),
-                enforced.done("GET /v1/chat/rooms/lobby/messages").findValuesAsText("text"));
+                enforced.done("GET /v1/chat/rooms/lobby/messages").findValuesAsString("text"));
     }
 
     @Test
@@ -356,8 +356,8 @@ final class OpenStreamsTest {
         JsonNode made = enforced.done("POST /v1/access/tokens {\"user\":\"orders\"}");
         CompletableFuture<Boolean> stays = watch("", orders);
         CompletableFuture<Boolean> ends =
-                watch("", "Authorization: Bearer " + made.path("token").asText());
-        enforced.done("DELETE /v1/access/tokens/" + made.path("id").asText());
+                watch("", "Authorization: Bearer " + made.path("token").asString());
+        enforced.done("DELETE /v1/access/tokens/" + made.path("id").asString());
         await().atMost(SOON).until(ends::isDone);
         assertFalse(stays.isDone());
     }
@@ -374,7 +374,7 @@ final class OpenStreamsTest {
         return enforced.send("POST /v1/access/tickets", proof)
                 .json()
                 .path("ticket")
-                .asText();
+                .asString();
     }
 
     /** A browser sends no header with an EventSource or a WebSocket. */
@@ -400,14 +400,14 @@ final class OpenStreamsTest {
     void aTicketEndsWithWhatItWasMadeFor() {
         enforced.done("PUT /v1/access/users/eve {\"roles\":[\"orders\"],\"password\":\"first\"}");
         JsonNode made = enforced.done("POST /v1/access/tokens {\"user\":\"orders\"}");
-        String token = "Authorization: Bearer " + made.path("token").asText();
+        String token = "Authorization: Bearer " + made.path("token").asString();
         String password = "Authorization: Basic ZXZlOmZpcnN0"; // eve:first
         List<String> tickets = List.of(ticket(token), ticket(token), ticket(password), ticket(password));
         String poll = "/v1/watch?prefix=orders/&wait=0s&ticket=";
         String json = "Accept: application/json";
         assertEquals(200, get(poll + tickets.get(0), json));
         assertEquals(200, get(poll + tickets.get(2), json));
-        enforced.done("DELETE /v1/access/tokens/" + made.path("id").asText());
+        enforced.done("DELETE /v1/access/tokens/" + made.path("id").asString());
         enforced.done("PUT /v1/access/users/eve {\"roles\":[\"orders\"],\"password\":\"second\"}");
         assertEquals(401, get(poll + tickets.get(1), json));
         assertEquals(401, get(poll + tickets.get(3), json));

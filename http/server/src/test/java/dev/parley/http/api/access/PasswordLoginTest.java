@@ -59,7 +59,7 @@ final class PasswordLoginTest {
         HttpReply reply = enforced.server()
                 .post("/v3/auth/authenticate", "{\"name\":\"patroni\",\"password\":\"" + password + "\"}");
         assertEquals(200, reply.status(), reply::body);
-        return reply.json().path("token").asText();
+        return reply.json().path("token").asString();
     }
 
     /** A write, because it is applied after any renewal that it causes. */
@@ -124,7 +124,7 @@ final class PasswordLoginTest {
             for (String ended : List.of(login, stored, basic)) {
                 assertEquals(
                         "etcdserver: invalid auth token",
-                        put(enforced.server(), ended).json().path("message").asText());
+                        put(enforced.server(), ended).json().path("message").asString());
             }
         }
         assertEquals(200, useAfter(Duration.ZERO, logIn("second")));

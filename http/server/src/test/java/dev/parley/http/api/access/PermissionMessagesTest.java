@@ -20,8 +20,8 @@ class PermissionMessagesTest {
 
     private void assertRefused(String request, String missing, String detail) {
         var problem = enforced.send(request, token).json();
-        assertEquals(detail, problem.path("detail").asText());
-        assertEquals(missing, problem.path("missing").asText());
+        assertEquals(detail, problem.path("detail").asString());
+        assertEquals(missing, problem.path("missing").asString());
     }
 
     @Test

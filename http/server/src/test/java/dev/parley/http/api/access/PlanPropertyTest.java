@@ -3,10 +3,6 @@ package dev.parley.http.api.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Sets;
 import dev.parley.http.server.HttpReply;
 import java.util.ArrayList;
@@ -24,6 +20,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes random changes of every kind, and compares each plan with what the applications read before and after its release. Set the system
@@ -145,7 +145,7 @@ final class PlanPropertyTest {
     private void assertOtherSettingsStay(State before) {
         before.values().forEach((reader, old) -> {
             for (String name : differences(old, state.values().getOrDefault(reader, JSON.missingNode()))
-                    .findValuesAsText("name")) {
+                    .findValuesAsString("name")) {
                 boolean isOfSection = name.equals("db")
                         || (named.contains("db") && settingOf(name).startsWith("db"));
                 assertTrue(isOfSection || named.contains(settingOf(name)), () -> reader + ", " + name + ", " + step);
@@ -161,7 +161,7 @@ final class PlanPropertyTest {
     }
 
     private static boolean warns(JsonNode plan, String type) {
-        return plan.path("warnings").findValuesAsText("type").contains(type);
+        return plan.path("warnings").findValuesAsString("type").contains(type);
     }
 
     private static boolean hasDuplicates(List<String> texts) {
@@ -183,7 +183,7 @@ final class PlanPropertyTest {
         boolean mayReorderHosts = definesHostsTwice();
         before.values().forEach((reader, old) -> {
             for (String name : differences(old, state.values().getOrDefault(reader, JSON.missingNode()))
-                    .findValuesAsText("name")) {
+                    .findValuesAsString("name")) {
                 assertTrue(
                         name.startsWith("hosts") ? mayReorderHosts : name.equals("db.pool") && mayReorderPool,
                         () -> reader + ", " + name + ", " + step);
@@ -212,7 +212,7 @@ final class PlanPropertyTest {
 
     private void carryOut(ObjectNode intent, JsonNode plan) {
         String request = intent.has("review")
-                ? "POST /v1/config-reviews/" + intent.path("review").asText() + ":approve"
+                ? "POST /v1/config-reviews/" + intent.path("review").asString() + ":approve"
                 : "POST /v1/config-releases?unseal=true " + plan.path("release");
         HttpReply reply = server.send(request, server.root());
         assertEquals(2, reply.status() / 100, () -> reply.body() + "\n" + step);
@@ -228,8 +228,8 @@ final class PlanPropertyTest {
         for (JsonNode item : effect.path("affected")) {
             listed.put(
                     new Reader(
-                            item.path("application").asText(),
-                            item.path("profile").asText()),
+                            item.path("application").asString(),
+                            item.path("profile").asString()),
                     item.path("values"));
         }
         before.values().forEach((reader, old) -> {
@@ -265,7 +265,7 @@ final class PlanPropertyTest {
     }
 
     private static Set<String> namesOf(JsonNode object) {
-        return Sets.newLinkedHashSet(object::fieldNames);
+        return Sets.newLinkedHashSet(object.propertyNames());
     }
 
     private State read() {
@@ -318,7 +318,7 @@ final class PlanPropertyTest {
                 JsonNode body = JSON.objectNode().set("changes", changes());
                 HttpReply review = server.send("POST /v1/config-reviews?unseal=true " + body, author);
                 step += "\nreview " + body;
-                intent.put("review", review.json().path("id").asText("0"));
+                intent.put("review", review.json().path("id").asString("0"));
             }
         }
         return intent;
@@ -337,7 +337,7 @@ final class PlanPropertyTest {
             if (!entry.equals("db") && !named.contains(settingOf(entry))) {
                 JsonNode value = value(layer, entry);
                 values.set(
-                        entry, syntax.equals("typed") || value.isTextual() ? value : JSON.textNode(value.toString()));
+                        entry, syntax.equals("typed") || value.isString() ? value : JSON.stringNode(value.toString()));
             }
         }
         return files;
@@ -394,7 +394,7 @@ final class PlanPropertyTest {
                 server.done("POST /v1/config-seals "
                                 + JSON.objectNode().put("layer", layer).put("value", "secret" + random.nextInt(4)))
                         .required("sealed");
-            default -> pick(List.of(JSON.numberNode(random.nextInt(4)), JSON.textNode("text" + random.nextInt(4))));
+            default -> pick(List.of(JSON.numberNode(random.nextInt(4)), JSON.stringNode("text" + random.nextInt(4))));
         };
     }
 

@@ -3,7 +3,6 @@ package dev.parley.http.api.access;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ProcessNode;
 import dev.parley.http.server.SseClient;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 final class ProcessTokenTest {
     /** Below the minute after which the server checks all streams anyway. */
@@ -30,7 +30,7 @@ final class ProcessTokenTest {
     private static String createUser(TestServer server, String user, String role) {
         server.put("/v1/access/users/" + user, "{\"roles\":[\"" + role + "\"]}");
         HttpReply created = server.post("/v1/access/tokens", "{\"user\":\"" + user + "\"}");
-        return "Authorization: Bearer " + created.json().path("token").asText();
+        return "Authorization: Bearer " + created.json().path("token").asString();
     }
 
     private static String start(TestServer server, String process, String user) {
@@ -93,7 +93,7 @@ final class ProcessTokenTest {
 
             String token = bearer("a.1", placement);
             JsonNode me = server.get("/v1/access", token).json();
-            assertEquals("app", me.path("user").asText(), me::toString);
+            assertEquals("app", me.path("user").asString(), me::toString);
             assertEquals(404, server.get("/v1/kv/app/1", token).status());
             assertEquals(403, server.get("/v1/kv/other", token).status());
             assertEquals(

@@ -3,7 +3,6 @@ package dev.parley.http.api.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.storage.StateView;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Protections, reviews and freezes over HTTP. Requests are written with single quotes in place of double quotes. */
 final class ProtectedConfigTest {
@@ -102,12 +102,12 @@ final class ProtectedConfigTest {
     /** Returns the path of the new review. */
     private String open(String user, String fields) {
         JsonNode review = ok(user, "POST /v1/config-reviews {" + fields + "}").json();
-        return "/v1/config-reviews/" + review.path("id").asText();
+        return "/v1/config-reviews/" + review.path("id").asString();
     }
 
     private static String fields(JsonNode json, String... pointers) {
         return Stream.of(pointers)
-                .map(pointer -> json.at("/" + pointer).asText("-"))
+                .map(pointer -> json.at("/" + pointer).asString("-"))
                 .collect(Collectors.joining(" "));
     }
 
@@ -131,8 +131,9 @@ final class ProtectedConfigTest {
                         "POST /v1/config-rollouts {'changes':[{'path':'billing/prod/a','value':1}]," + STAGES + "}")
                 .json();
         Function<String, Stream<String>> requests = query -> writing.stream()
-                .map(route -> route.replace("<id>", rollout.path("id").asText()).replaceAll("<.*>", "orders/prod/pool")
-                        + query + " " + CHANGING_ROUTES.get(route));
+                .map(route ->
+                        route.replace("<id>", rollout.path("id").asString()).replaceAll("<.*>", "orders/prod/pool")
+                                + query + " " + CHANGING_ROUTES.get(route));
         ok(root, PROTECT + "{}");
         requests.apply("").forEach(request -> refused("needs-review", root, request));
         ok(root, "PUT /v1/config-freezes?profiles=prod&comment=sale");

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.store.data.Limits;
 import java.util.HashMap;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** What a review's effect covers, and reviews of schemas. Requests are written with single quotes in place of double quotes. */
 @Tag("slow")
@@ -67,11 +67,11 @@ final class ReviewEffectTest {
 
     private String open(String user, String fields) {
         return "/v1/config-reviews/"
-                + ok(user, REVIEWS + "{" + fields + "}").path("id").asText();
+                + ok(user, REVIEWS + "{" + fields + "}").path("id").asString();
     }
 
     private String state(String review) {
-        return ok(root, "GET " + review).path("state").asText();
+        return ok(root, "GET " + review).path("state").asString();
     }
 
     private String unchanged(String prefix) {
@@ -98,7 +98,7 @@ final class ReviewEffectTest {
         write(written);
 
         JsonNode listed = ok(lea, "GET /v1/config-reviews").at("/items/0");
-        assertEquals(expected, listed.path("state").asText());
+        assertEquals(expected, listed.path("state").asString());
         assertEquals(expected.equals("open"), listed.path("may_approve").asBoolean());
         assertEquals(
                 expected.equals("open"),
@@ -124,8 +124,8 @@ final class ReviewEffectTest {
         JsonNode affected = ok(
                         lea, "POST /v1/config-plans?values=true {'review':'" + review.replaceFirst(".*/", "") + "'}")
                 .at("/effect/affected/0");
-        assertEquals("prod,eu", affected.path("profile").asText());
-        assertEquals("prod-db", affected.at("/values/0/to").asText());
+        assertEquals("prod,eu", affected.path("profile").asString());
+        assertEquals("prod-db", affected.at("/values/0/to").asString());
 
         write(written);
         if (compacts) {
@@ -183,7 +183,7 @@ final class ReviewEffectTest {
         String approver = server.user("approver", "read config orders/prod/*", "write config orders/prod/*");
         String review = open(author, DELETE_HOST);
         write("orders/prod/pool 2");
-        assertEquals("open", ok(approver, "GET " + review).path("state").asText());
+        assertEquals("open", ok(approver, "GET " + review).path("state").asString());
         write("orders/_base/db/host 'other-db'");
         refused("review-outdated", approver, "POST " + review + ":approve");
     }
@@ -255,10 +255,10 @@ final class ReviewEffectTest {
         String review = open(dora, text + "," + TEXT_POOL);
         assertEquals(
                 "integer",
-                ok(lea, "GET " + review).at("/schemas/0/current/type").asText());
+                ok(lea, "GET " + review).at("/schemas/0/current/type").asString());
         JsonNode applied = ok(lea, "POST " + review + ":approve");
         assertFalse(applied.at("/schemas/0").has("schema"));
-        assertEquals("string", ok(lea, "GET " + POOL_SCHEMA).path("type").asText());
+        assertEquals("string", ok(lea, "GET " + POOL_SCHEMA).path("type").asString());
         assertEquals(applied.path("revision"), ok(lea, "GET /v1/config-schemas").at("/items/0/mod_revision"));
     }
 
@@ -278,7 +278,7 @@ final class ReviewEffectTest {
         refused("frozen", lea, "POST " + review + ":approve");
         ok(root, "DELETE /v1/config-freezes?profiles=prod");
         assertEquals(
-                "applied", ok(lea, "POST " + review + ":approve").path("state").asText());
+                "applied", ok(lea, "POST " + review + ":approve").path("state").asString());
         assertEquals("outdated", state(second));
     }
 
@@ -317,7 +317,7 @@ final class ReviewEffectTest {
                 dora,
                 "'changes':[{'path':'orders/prod/pool','delete':true}],'stages':[{'labels':'zone=a','for':'1h'}],"
                         + "'schemas':[{'prefix':'orders/prod/pool','delete':true}]");
-        String rollout = ok(lea, "POST " + review + ":approve").path("rollout").asText();
+        String rollout = ok(lea, "POST " + review + ":approve").path("rollout").asString();
         ok(lea, "GET " + POOL_SCHEMA);
         ok(root, "POST /v1/config-rollouts/" + rollout + ":" + end);
         assertEquals(status, send(lea, "GET " + POOL_SCHEMA).status());

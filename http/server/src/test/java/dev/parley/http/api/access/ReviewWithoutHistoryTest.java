@@ -34,20 +34,20 @@ final class ReviewWithoutHistoryTest {
                 String deletion = "{\"changes\":[{\"path\":\"orders/eu/pool\",\"delete\":true}]}";
                 String id = server.done("POST /v1/config-reviews " + deletion)
                         .path("id")
-                        .asText();
+                        .asString();
                 String review = "/v1/config-reviews/" + id;
 
                 // The stored digest does not cover combined profiles, so checking this instance needs the history.
                 server.done("GET /v1/config-apps/orders?profiles=prod,eu&client=web-1");
                 server.done("PUT /v1/config/orders/prod/timeout 5");
-                assertEquals("open", server.done("GET " + review).path("state").asText());
+                assertEquals("open", server.done("GET " + review).path("state").asString());
 
                 server.done("PUT /v1/config/orders/prod/pool 3");
                 server.done("POST /v1/compact {\"revision\":"
                         + node.replica().status().revision() + "}");
 
                 assertEquals(
-                        "outdated", server.done("GET " + review).path("state").asText());
+                        "outdated", server.done("GET " + review).path("state").asString());
                 assertEquals(
                         409,
                         server.send("POST " + review + ":approve", approver).status());

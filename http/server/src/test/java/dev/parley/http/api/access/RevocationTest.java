@@ -4,7 +4,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Requests that are open or waiting when their user loses access. Bodies are written with single quotes in place of double quotes. */
 @Timeout(120)
@@ -98,7 +98,7 @@ final class RevocationTest {
         String worker = enforced.user("worker", "write lock nightly");
         String token = done("POST " + path + " " + claim.formatted("first"))
                 .path("token")
-                .asText();
+                .asString();
         // No request is open for this place, so only the state machine can remove it.
         assertEquals(
                 202,
@@ -122,7 +122,7 @@ final class RevocationTest {
         String worker = enforced.user("worker", "write lock nightly");
         String token = done("POST /v1/locks/nightly {'owner':'first','ttl':'1h'}")
                 .path("token")
-                .asText();
+                .asString();
         var revoked = begin("POST", "/v1/locks/nightly", "{'owner':'revoked','ttl':'1h','wait':'2m'}", worker);
         awaitMention("/v1/locks/nightly", "revoked");
 
@@ -145,6 +145,6 @@ final class RevocationTest {
         done("DELETE /v1/access/users/worker");
 
         assertEquals(403, deleted.join().status(), deleted.join()::body);
-        assertEquals(List.of("a/held"), done("GET /v1/kv?prefix=a/").findValuesAsText("key"));
+        assertEquals(List.of("a/held"), done("GET /v1/kv?prefix=a/").findValuesAsString("key"));
     }
 }

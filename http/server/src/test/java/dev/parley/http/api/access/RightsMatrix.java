@@ -95,7 +95,7 @@ public final class RightsMatrix {
     private void makeToken(String user) {
         HttpReply made = server.post("/v1/access/tokens", "{\"user\":\"" + user + "\"}");
         assertEquals(201, made.status(), made::body);
-        tokens.put(user, made.json().path("token").asText());
+        tokens.put(user, made.json().path("token").asString());
     }
 
     /** Empty for those who show none. */

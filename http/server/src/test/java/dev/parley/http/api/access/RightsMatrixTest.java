@@ -189,7 +189,7 @@ final class RightsMatrixTest {
         return matrix.done("app_inside", request.replace('\'', '"'))
                 .json()
                 .path("id")
-                .asText();
+                .asString();
     }
 
     /** Gives the application one thing of each kind. */

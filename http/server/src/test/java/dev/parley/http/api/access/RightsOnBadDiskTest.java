@@ -106,7 +106,7 @@ final class RightsOnBadDiskTest {
         String lease = enforced.send("POST /v1/leases {\"ttl\":\"1h\"}", bob)
                 .json()
                 .path("id")
-                .asText();
+                .asString();
         assertEquals(201, enforced.send("PUT /v1/kv/a?lease=" + lease, bob).status());
         assertEquals(403, enforced.send("PUT /v1/kv/b", bob).status());
         assertEquals(401, enforced.send("GET /v1/kv/a", bob + "0").status());

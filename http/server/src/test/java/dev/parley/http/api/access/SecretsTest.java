@@ -64,7 +64,7 @@ class SecretsTest {
                 assertRefused(403, refused);
                 assertEquals(
                         "read config orders/_base/*",
-                        refused.json().path("missing").asText(),
+                        refused.json().path("missing").asString(),
                         request);
             }
         }
@@ -135,7 +135,7 @@ class SecretsTest {
             enforced.done("PUT /v1/config/orders/dev/copy "
                     + enforced.send(copy, lead).json().required("sealed"));
             HttpReply opened = enforced.send("GET /v1/config-secrets/orders/dev/copy", dev);
-            assertEquals(SECRET, opened.json().asText());
+            assertEquals(SECRET, opened.json().asString(""));
             assertEquals(Optional.of("no-store"), opened.header("Cache-Control"));
         }
     }
@@ -156,7 +156,7 @@ class SecretsTest {
                     enforced.server()
                             .get(watch.substring("GET ".length()) + "&readable=true", dev, "Accept: application/json")
                             .json()
-                            .findValuesAsText("path"));
+                            .findValuesAsString("path"));
             assertEquals(
                     "[]",
                     enforced.send("GET /v1/config-secrets?readable=true", dev)
@@ -342,7 +342,7 @@ class SecretsTest {
                                     + value.replace("db-1", "db-2")
                                     + "}],\"stages\":[{\"percent\":100,\"for\":\"1h\"}]}")
                             .path("id")
-                            .asText();
+                            .asString();
             enforced.done("POST " + rollout + ":abort");
             long deleted = enforced.send("DELETE " + entry, pipeline).revision();
             store(enforced.server(), pipeline);

@@ -76,7 +76,7 @@ final class SharedLayerReasonsTest {
         return enforced.done("POST /v1/config-rollouts "
                         + plan.formatted(LOG, rejections).replace('\'', '"'))
                 .path("id")
-                .asText();
+                .asString();
     }
 
     private void assertOnlyState(String request, String state) {
@@ -113,7 +113,7 @@ final class SharedLayerReasonsTest {
         reject(way, id);
         await().until(() -> enforced.done("GET /v1/config-rollouts/" + id)
                 .path("state")
-                .asText()
+                .asString()
                 .equals("stopped"));
 
         for (String request : List.of(

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +15,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Which of a layer's spellings sets a variable, through releases, roll-outs and rollbacks. */
 final class TwoSpellingsTest {
@@ -132,7 +132,7 @@ final class TwoSpellingsTest {
                                 "config-rollouts",
                                 "{'changes':[" + change(entry, value) + "],'stages':[{'labels':'zone=a','for':'1h'}]}")
                         .path("id")
-                        .asText();
+                        .asString();
     }
 
     @Test

@@ -3,8 +3,6 @@ package dev.parley.http.api.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.server.HttpReply;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Plain text never wins over a secret that is written at the same time. Requests are written with single quotes in place of double quotes. */
 @Tag("slow")
@@ -93,7 +93,7 @@ final class UnsealRaceTest {
         if (reply.status() == 201) {
             reply = send(
                     doraOpens ? root : dora,
-                    "POST /v1/config-reviews/" + reply.json().path("id").asText() + ":approve");
+                    "POST /v1/config-reviews/" + reply.json().path("id").asString() + ":approve");
         }
         assertEquals("would-unseal", reply.problem(), reply::body);
     }
@@ -103,8 +103,8 @@ final class UnsealRaceTest {
         ok(root, "PUT " + LAYER + "db/password " + sealed);
         JsonNode review = ok(root, "POST /v1/config-reviews?unseal=true {" + PLAIN + "}");
         overtakeWith("PUT " + LAYER + "token " + sealed);
-        ok(dora, "POST /v1/config-reviews/" + review.path("id").asText() + ":approve");
-        assertEquals("plain", ok(dora, "GET " + LAYER + "db/password").asText());
+        ok(dora, "POST /v1/config-reviews/" + review.path("id").asString() + ":approve");
+        assertEquals("plain", ok(dora, "GET " + LAYER + "db/password").asString());
     }
 
     @Test

@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.server.HttpReply;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Services that nobody can try, under a protection that requires roll-outs. Dora is a developer, Lea a lead, and deploy needs no review. */
 @Tag("slow")
@@ -53,20 +53,20 @@ final class UntriedTargetsTest {
     }
 
     private String seal(String user, String body) {
-        return ok(user, "POST /v1/config-seals " + body).path("sealed").asText();
+        return ok(user, "POST /v1/config-seals " + body).path("sealed").asString();
     }
 
     private String start(String user, String query, String fields) {
         return "/v1/config-rollouts/"
                 + ok(user, "POST /v1/config-rollouts" + query + " {" + fields + "}")
                         .path("id")
-                        .asText();
+                        .asString();
     }
 
     private JsonNode awaitRest(String rollout) {
         return await().until(
                         () -> ok(root, "GET " + rollout),
-                        shown -> !shown.path("state").asText().equals("running"));
+                        shown -> !shown.path("state").asString().equals("running"));
     }
 
     @Test
@@ -74,17 +74,17 @@ final class UntriedTargetsTest {
         JsonNode review = ok(dora, "POST /v1/config-reviews {" + JOB + "}");
         assertEquals(
                 "reports/prod untried",
-                review.at("/targets/items/0/name").asText() + " "
-                        + review.at("/targets/items/0/state").asText());
-        String id = ok(lea, "POST /v1/config-reviews/" + review.path("id").asText() + ":approve")
+                review.at("/targets/items/0/name").asString() + " "
+                        + review.at("/targets/items/0/state").asString());
+        String id = ok(lea, "POST /v1/config-reviews/" + review.path("id").asString() + ":approve")
                 .path("rollout")
-                .asText();
+                .asString();
 
         JsonNode rollout = awaitRest("/v1/config-rollouts/" + id);
         assertEquals(
                 "finished review",
-                rollout.path("state").asText() + " "
-                        + rollout.at("/targets/items/0/covered_by").asText());
+                rollout.path("state").asString() + " "
+                        + rollout.at("/targets/items/0/covered_by").asString());
         assertTrue(ok(dora, "GET /v1/config-history?path=reports/prod/pool")
                 .toString()
                 .contains("\"untried_accepted_by\":[\"lea\"]"));
@@ -93,9 +93,9 @@ final class UntriedTargetsTest {
     @Test
     void onlySomebodyWhoMayApproveOrSkipAReviewAcceptsAnUntriedTarget() {
         String rollout = start(deploy, "", JOB + "," + STAGES);
-        assertEquals("untried", awaitRest(rollout).path("cause").asText());
+        assertEquals("untried", awaitRest(rollout).path("cause").asString());
         ok(dora, "POST " + rollout + ":continue");
-        assertEquals("untried", awaitRest(rollout).path("cause").asText());
+        assertEquals("untried", awaitRest(rollout).path("cause").asString());
         assertEquals(
                 "not-an-approver",
                 send(dora, "POST " + rollout + ":continue?untried=reports").problem());
@@ -106,23 +106,23 @@ final class UntriedTargetsTest {
         JsonNode finished = awaitRest(rollout);
         assertEquals(
                 "finished lea",
-                finished.path("state").asText() + " "
-                        + finished.at("/targets/items/0/accepted_by").asText());
+                finished.path("state").asString() + " "
+                        + finished.at("/targets/items/0/accepted_by").asString());
     }
 
     @Test
     void anEmergencyOverridesOnlyWhatStoodInItsWay() {
         String rollout = start(deploy, "", JOB + ",'stages':[{'instances':1,'for':'2s'}],'stop_when':{'silent':1}");
         ok(root, "PUT /v1/config-freezes?profiles=prod");
-        boolean wasFrozen = awaitRest(rollout).path("cause").asText().equals("freeze");
+        boolean wasFrozen = awaitRest(rollout).path("cause").asString().equals("freeze");
         ok(root, "POST " + rollout + ":continue?emergency=outage");
         // On a busy machine, the stage may have ended before the freeze, and the emergency then overrides the untried
         // target.
         assertEquals(
-                wasFrozen ? "untried" : "", awaitRest(rollout).path("cause").asText());
+                wasFrozen ? "untried" : "", awaitRest(rollout).path("cause").asString());
         if (wasFrozen) {
             ok(root, "POST " + rollout + ":continue?emergency=outage");
-            assertEquals("finished", awaitRest(rollout).path("state").asText());
+            assertEquals("finished", awaitRest(rollout).path("state").asString());
         }
     }
 
@@ -134,10 +134,10 @@ final class UntriedTargetsTest {
                 send(dora, "POST /v1/config-releases " + first)
                         .json()
                         .path("obstacles")
-                        .findValuesAsText("type"));
+                        .findValuesAsString("type"));
         JsonNode review = ok(dora, "POST /v1/config-reviews " + first);
         assertFalse(review.has("stages"));
-        ok(lea, "POST /v1/config-reviews/" + review.path("id").asText() + ":approve");
+        ok(lea, "POST /v1/config-reviews/" + review.path("id").asString() + ":approve");
         assertEquals(
                 "needs-rollout",
                 send(deploy, "PUT /v1/config/returns/prod/other 1").problem());
@@ -171,8 +171,8 @@ final class UntriedTargetsTest {
         JsonNode refusal = send(dora, "PUT /v1/config/reports/prod/pool 2").json();
         assertEquals(
                 List.of("frozen", "needs-review", "needs-rollout"),
-                refusal.path("obstacles").findValuesAsText("type"));
-        assertTrue(refusal.path("detail").asText().matches(".*freeze.*approve.*roll-out.*"), refusal::toString);
+                refusal.path("obstacles").findValuesAsString("type"));
+        assertTrue(refusal.path("detail").asString().matches(".*freeze.*approve.*roll-out.*"), refusal::toString);
     }
 
     @Test

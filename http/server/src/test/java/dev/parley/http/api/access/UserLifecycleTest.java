@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Base64;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Creating, changing and deleting a user gives nobody more than was asked for. */
 @Tag("slow")
@@ -40,7 +40,7 @@ final class UserLifecycleTest {
         String lease = enforced.send("PUT /v1/kv/old/x?ttl=1h 1", former)
                 .json()
                 .path("lease")
-                .asText();
+                .asString();
         assertEquals(201, status("PUT /v1/groups/workers/members/one", former));
         assertEquals(201, status("PUT /v1/hooks/old {\"event\":\"*\",\"url\":\"http://127.0.0.1:9/\"}", former));
         enforced.done("PUT /v1/access/users/bob {\"password\":\"changed\"}");
@@ -54,8 +54,8 @@ final class UserLifecycleTest {
         assertEquals(403, status("DELETE /v1/groups/workers/members/one", namesake));
         assertEquals(403, status("DELETE /v1/hooks/old", namesake));
         JsonNode hook = enforced.done("GET /v1/hooks/old");
-        assertEquals("bob (deleted)", hook.path("user").asText());
-        assertFalse(hook.path("silent").asText().isEmpty());
+        assertEquals("bob (deleted)", hook.path("user").asString());
+        assertFalse(hook.path("silent").asString().isEmpty());
         enforced.done("DELETE /v1/leases/" + lease);
     }
 

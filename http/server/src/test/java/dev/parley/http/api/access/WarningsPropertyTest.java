@@ -3,9 +3,6 @@ package dev.parley.http.api.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.api.config.RandomChange;
 import dev.parley.http.api.config.RandomChange.Verdict;
 import dev.parley.http.message.JsonReader;
@@ -19,6 +16,9 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Either every service gets its old values with exactly the intended change, or the caller has a warning, but never both. Set the system
@@ -64,7 +64,7 @@ final class WarningsPropertyTest {
             JsonNode warnings = write(way, change);
             Verdict verdict = change.judge(before, RandomChange.read(target -> server.done("GET " + target)));
 
-            boolean isWarned = warnings.findValuesAsText("type").stream().anyMatch(DOUBTS::contains);
+            boolean isWarned = warnings.findValuesAsString("type").stream().anyMatch(DOUBTS::contains);
             assertTrue(
                     verdict.accepts(isWarned),
                     "seed %d, step %d, %s: %s, but %s\n%s".formatted(seed, step, way, verdict, warnings, change));
@@ -93,9 +93,9 @@ final class WarningsPropertyTest {
         switch (way) {
             case ENTRY, RELEASE -> {}
             case ROLLOUT ->
-                server.done("POST /v1/config-rollouts/" + response.path("id").asText() + ":finish");
+                server.done("POST /v1/config-rollouts/" + response.path("id").asString() + ":finish");
             case REVIEW ->
-                server.done("POST /v1/config-reviews/" + response.path("id").asText() + ":approve");
+                server.done("POST /v1/config-reviews/" + response.path("id").asString() + ":approve");
             case PLAN, DRY_RUN, DRY_RUN_OF_ROLLOUT -> post("config-releases", release);
         }
         return response.path("warnings");

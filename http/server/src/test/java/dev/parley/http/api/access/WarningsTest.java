@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.Percent;
 import dev.parley.http.server.HttpReply;
@@ -13,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** How the warnings of a change reach its author, and what they reveal. {@code EffectCheckTest} has the rules. */
 final class WarningsTest {
@@ -52,7 +52,7 @@ final class WarningsTest {
     }
 
     private static List<String> types(JsonNode response) {
-        return response.path("warnings").findValuesAsText("type");
+        return response.path("warnings").findValuesAsString("type");
     }
 
     @Test
@@ -83,7 +83,7 @@ final class WarningsTest {
 
         JsonNode partial = post("config-releases?dry_run=true", ELEMENT, ofProd);
         assertEquals(List.of(), types(partial));
-        assertEquals("permission", partial.at("/checked/reason").asText());
+        assertEquals("permission", partial.at("/checked/reason").asString());
 
         // The shared layers are empty, and so need no permission.
         JsonNode whole = post("config-releases?dry_run=true", ELEMENT, ofShop);
@@ -152,7 +152,10 @@ final class WarningsTest {
         String header = reply.header("Parley-Warnings").orElseThrow();
         assertTrue(header.chars().allMatch(unit -> unit <= '~'), header);
         assertTrue(
-                JsonReader.stored(Bytes.utf8(header)).at("/0/message").asText().contains("the entry shop/prod/größe"),
+                JsonReader.stored(Bytes.utf8(header))
+                        .at("/0/message")
+                        .asString()
+                        .contains("the entry shop/prod/größe"),
                 header);
         assertTrue(send("DELETE", "config/shop/prod/pool", "", server.root())
                 .header("Parley-Warnings")

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ProcessNode;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What the withdrawal of a credential, of all roles or of a user says about the things that still work. */
 @Tag("slow")
@@ -65,7 +65,7 @@ final class WithdrawalTest {
         JsonNode warnings = response.path("warnings");
         assertEquals(parts.length, warnings.size(), response::toString);
         for (int i = 0; i < parts.length; i++) {
-            assertTrue(warnings.get(i).asText().contains(parts[i]), response::toString);
+            assertTrue(warnings.get(i).asString("").contains(parts[i]), response::toString);
         }
     }
 
@@ -89,7 +89,7 @@ final class WithdrawalTest {
         change("{'password':'first'}");
         String id = enforced.done("POST /v1/access/tokens {\"user\":\"pat\"}")
                 .path("id")
-                .asText();
+                .asString();
 
         assertWarnings(delete("/v1/access/tokens/" + id, pat).json(), "pat still has 1 valid token", PASSWORD);
 

@@ -44,7 +44,7 @@ class OutcomesTest {
         HttpReply reply = put(submission -> new Result.Unknown());
         assertEquals(504, reply.status());
         assertEquals("unknown-outcome", reply.problem());
-        assertEquals("unknown", reply.json().get("outcome").asText());
+        assertEquals("unknown", reply.json().get("outcome").asString());
         assertFalse(reply.header("Retry-After").isPresent());
     }
 
@@ -61,7 +61,7 @@ class OutcomesTest {
                         default -> 503;
                     };
             assertEquals(expected, write.status());
-            assertEquals("not-applied", write.json().get("outcome").asText());
+            assertEquals("not-applied", write.json().get("outcome").asString());
             assertEquals(write.status() == 503, write.header("Retry-After").isPresent());
             assertEquals(77, write.revision());
             HttpReply read = server.get("/v1/kv/k");
@@ -87,9 +87,9 @@ class OutcomesTest {
 
     private void assertLimitRefusal(Outcome.LimitReached reached, String exhausted, String words) {
         var problem = put(submission -> new Result.Decided(reached, 78)).json();
-        assertEquals(reached.limit(), problem.path("limit").asText());
-        assertEquals(exhausted, problem.path("exhausted").asText());
-        assertTrue(problem.path("detail").asText().contains(words), problem::toString);
+        assertEquals(reached.limit(), problem.path("limit").asString());
+        assertEquals(exhausted, problem.path("exhausted").asString());
+        assertTrue(problem.path("detail").asString().contains(words), problem::toString);
     }
 
     @Test
@@ -102,7 +102,7 @@ class OutcomesTest {
             HttpReply reply = server.put("/v1/kv/k", "x");
             assertEquals(500, reply.status());
             assertEquals("internal", reply.problem());
-            assertEquals("unknown", reply.json().get("outcome").asText());
+            assertEquals("unknown", reply.json().get("outcome").asString());
             assertFalse(reply.body().contains("secret"), reply::toString);
             assertTrue(reply.json().has("request_id"));
             assertEquals(1, server.http().faults());
@@ -122,7 +122,7 @@ class OutcomesTest {
             try (TestServer server = serve(submission -> results.pop(), Refusal.NOT_READY)) {
                 HttpReply reply = server.delete("/v1/kv?prefix=a");
                 assertEquals(504, reply.status());
-                assertEquals("unknown", reply.json().get("outcome").asText());
+                assertEquals("unknown", reply.json().get("outcome").asString());
                 assertEquals(20_000, reply.json().get("deleted").asLong());
                 assertEquals(2, reply.json().get("split").asLong());
             }
@@ -139,7 +139,7 @@ class OutcomesTest {
                 TestServer.listen(new FixedReplica(submission -> results.pop(), reading), List.of(), Set.of())) {
             HttpReply reply = server.post("/v3/kv/deleterange", "{\"key\":\"YQ==\",\"range_end\":\"Yg==\"}");
             assertEquals(
-                    "etcdserver: request timed out", reply.json().get("message").asText());
+                    "etcdserver: request timed out", reply.json().get("message").asString());
             assertTrue(results.isEmpty());
         }
     }

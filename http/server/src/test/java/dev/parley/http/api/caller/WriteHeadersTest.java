@@ -46,7 +46,7 @@ class WriteHeadersTest {
                 server.get("/v1/kv/missing", "Parley-Request-Id: " + longest)
                         .json()
                         .get("request_id")
-                        .asText());
+                        .asString());
         String tooLong = longest + "i";
         String given = server.get("/v1/kv/x", "Parley-Request-Id: " + tooLong)
                 .header("Parley-Request-Id")
@@ -89,7 +89,7 @@ class WriteHeadersTest {
                 server.delete("/v1/kv/idem", "Idempotency-Key: k1"))) {
             assertEquals(422, other.status(), other::toString);
             assertEquals("idempotency-key-reused", other.problem());
-            assertEquals("Idempotency-Key", other.json().at("/errors/0/field").asText());
+            assertEquals("Idempotency-Key", other.json().at("/errors/0/field").asString());
         }
         assertEquals(revision, server.revision());
         assertEquals(
@@ -116,7 +116,7 @@ class WriteHeadersTest {
                         .status());
         HttpReply longer = server.put("/v1/kv/author", "x", "Parley-Author: " + "a".repeat(129));
         assertEquals(400, longer.status());
-        assertEquals("Parley-Author", longer.json().get("field").asText());
+        assertEquals("Parley-Author", longer.json().get("field").asString());
     }
 
     @Test
@@ -139,7 +139,7 @@ class WriteHeadersTest {
     }
 
     private static String author(String key) {
-        return server.get("/v1/history/" + key).json().at("/items/0/author").asText();
+        return server.get("/v1/history/" + key).json().at("/items/0/author").asString();
     }
 
     @Test
@@ -172,6 +172,6 @@ class WriteHeadersTest {
     void aMalformedFenceIsRefused(String fence) {
         HttpReply reply = server.put("/v1/kv/fenced", "x", "Parley-Fence: " + fence);
         assertEquals(400, reply.status(), reply::toString);
-        assertEquals("Parley-Fence", reply.json().get("field").asText());
+        assertEquals("Parley-Fence", reply.json().get("field").asString());
     }
 }

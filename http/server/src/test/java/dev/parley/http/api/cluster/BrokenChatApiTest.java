@@ -42,9 +42,11 @@ final class BrokenChatApiTest implements ClusterKnowledge {
             await().until(() -> server.get("/metrics").body().contains(GAUGE + "1"));
             HttpReply refused = post(server);
             assertEquals(503, refused.status());
-            assertEquals("urn:parley:problem:broken", refused.json().get("type").asText());
-            assertTrue(
-                    server.get("/v1/diagnosis").json().findValuesAsText("kind").contains("chat-broken"));
+            assertEquals("urn:parley:problem:broken", refused.json().get("type").asString());
+            assertTrue(server.get("/v1/diagnosis")
+                    .json()
+                    .findValuesAsString("kind")
+                    .contains("chat-broken"));
         }
     }
 

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.gossip.chat.ClusterKnowledge;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ShortTimeout;
 import dev.parley.http.server.TestServer;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What an operator sees of a node that began empty, and has not copied the chat yet. */
 final class ChatCopyApiTest implements ClusterKnowledge {
@@ -31,10 +31,10 @@ final class ChatCopyApiTest implements ClusterKnowledge {
         try (var server = TestServer.start(TestServer.gossiped("n1", this))) {
             HttpReply unready = server.get("/readyz");
             assertEquals(503, unready.status());
-            assertEquals("chat", unready.json().at("/missing/0").asText());
+            assertEquals("chat", unready.json().at("/missing/0").asString());
             JsonNode health = server.get("/v1/health").json();
-            assertEquals("degraded", health.get("status").asText());
-            assertTrue(health.at("/findings/0/what").asText().contains("being copied"));
+            assertEquals("degraded", health.get("status").asString());
+            assertTrue(health.at("/findings/0/what").asString().contains("being copied"));
             HttpReply refused =
                     ShortTimeout.untilDecided(timeout -> server.post("/v1/members/n2:replace?by=n1&" + timeout, ""));
             assertEquals(409, refused.status());

@@ -62,7 +62,7 @@ final class OtherNodeResourceTest {
                     Result.Decided.class, server.node().replica().submit(Submission.of(member), Duration.ofSeconds(5)));
 
             assertEquals(
-                    "n1", server.get("/v1/members/n1/load").json().get("node").asText());
+                    "n1", server.get("/v1/members/n1/load").json().get("node").asString());
             assertEquals(List.of(), asked);
             HttpReply drained = server.post("/v1/members/n2:drain", "");
             assertEquals("202 {\"state\":\"leaving\"}", drained.status() + " " + drained.body());
@@ -77,7 +77,7 @@ final class OtherNodeResourceTest {
             assertEquals("not-ready", ofAProxy.problem());
             assertEquals(
                     "Node n2 is not responding. Something else at its address sent HTTP 200 \"{}\".",
-                    ofAProxy.json().path("detail").asText());
+                    ofAProxy.json().path("detail").asString());
 
             assertEquals("no-such-member", server.get("/v1/members/n3/load").problem());
             assertEquals("malformed-path", server.get("/v1/members/%2E/load").problem());

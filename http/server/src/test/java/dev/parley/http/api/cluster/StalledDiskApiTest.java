@@ -51,9 +51,9 @@ final class StalledDiskApiTest {
 
         HttpReply ready = server.get("/readyz");
         assertEquals(503, ready.status());
-        assertEquals("persistence", ready.json().at("/missing/0").asText());
+        assertEquals("persistence", ready.json().at("/missing/0").asString());
         assertEquals(200, server.get("/livez").status());
-        assertEquals("critical", server.get("/v1/health").json().get("status").asText());
+        assertEquals("critical", server.get("/v1/health").json().get("status").asString());
         assertEquals(
                 "{'state':'stepped_aside','stalled_files':['tables'],'oldest_call_micros':3000000,"
                         + "'fsync_mean_micros':2000,'fsync_max_micros':9000}",
@@ -67,7 +67,7 @@ final class StalledDiskApiTest {
 
         await().until(() -> server.put("/v1/kv/a?timeout=100ms", "1").body().contains("disk has stalled"));
         assertEquals(
-                "not-applied", server.put("/v1/kv/a", "1").json().get("outcome").asText());
+                "not-applied", server.put("/v1/kv/a", "1").json().get("outcome").asString());
     }
 
     @Test
@@ -75,7 +75,7 @@ final class StalledDiskApiTest {
         state = State.STALLED;
 
         assertEquals(200, server.get("/readyz").status());
-        assertEquals("critical", server.get("/v1/health").json().get("status").asText());
+        assertEquals("critical", server.get("/v1/health").json().get("status").asString());
         assertTrue(metrics().contains("parley_disk_stalled 1.0"));
     }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class ConfigAckResourceTest {
     private static TestServer server;
@@ -39,7 +39,7 @@ class ConfigAckResourceTest {
         HttpReply reply = server.get("/v1/config-acks" + query);
         assertEquals(200, reply.status(), reply::toString);
         List<String> clients = new ArrayList<>();
-        reply.json().get("items").forEach(item -> clients.add(item.get("client").asText()));
+        reply.json().get("items").forEach(item -> clients.add(item.get("client").asString()));
         return clients;
     }
 
@@ -62,10 +62,10 @@ class ConfigAckResourceTest {
                 .json()
                 .get("items");
         assertEquals(1, rejected.size());
-        assertEquals("too low", rejected.at("/0/reason").asText());
-        assertEquals("app/port", rejected.at("/0/path").asText());
-        assertEquals("n1", rejected.at("/0/node").asText());
-        assertTrue(rejected.at("/0/at").asText().endsWith("Z"));
+        assertEquals("too low", rejected.at("/0/reason").asString());
+        assertEquals("app/port", rejected.at("/0/path").asString());
+        assertEquals("n1", rejected.at("/0/node").asString());
+        assertTrue(rejected.at("/0/at").asString().endsWith("Z"));
         assertEquals(List.of("app-1", "app-2"), clients("?path=app/port"));
         assertEquals(List.of("app-1", "app-2", "app-3"), clients("?prefix=app/"));
         assertEquals(List.of(), clients("?prefix=elsewhere/"));
@@ -81,7 +81,7 @@ class ConfigAckResourceTest {
         assertTrue(first.get("more").asBoolean());
         report("page-9", "\"prefix\":\"pages/\"", 0, "\"status\":\"applied\"");
         JsonNode rest = server.get("/v1/config-acks?prefix=pages/&limit=3&after="
-                        + first.get("next").asText())
+                        + first.get("next").asString())
                 .json();
         assertFalse(rest.get("more").asBoolean());
         assertEquals(2, rest.get("items").size());
@@ -107,8 +107,8 @@ class ConfigAckResourceTest {
     void aMalformedReportIsRefusedAndNamesTheField(String body, String field) {
         HttpReply reply = server.post("/v1/config-acks", body);
         assertEquals(400, reply.status(), reply::toString);
-        assertEquals("not-applied", reply.json().path("outcome").asText());
-        assertEquals(field, reply.json().path("field").asText());
+        assertEquals("not-applied", reply.json().path("outcome").asString());
+        assertEquals(field, reply.json().path("field").asString());
     }
 
     @Test
@@ -124,16 +124,16 @@ class ConfigAckResourceTest {
     @DisplayName("proposal, vote and commit are told on the channels")
     void proposalVoteAndCommitAreToldOnTheChannels() {
         JsonNode put = server.put("/v1/config/told/a", "1").json();
-        String proposal = put.get("proposal").asText();
+        String proposal = put.get("proposal").asString();
         List<JsonNode> control = told("control", proposal);
         assertEquals(
                 List.of("consensus_req", "consensus_ack"),
-                control.stream().map(news -> news.get("type").asText()).toList());
+                control.stream().map(news -> news.get("type").asString()).toList());
         assertEquals("[\"told/a\"]", control.getFirst().get("paths").toString());
-        assertEquals("ack", control.getLast().get("vote").asText());
+        assertEquals("ack", control.getLast().get("vote").asString());
         List<JsonNode> config = told("config", proposal);
         assertEquals(1, config.size());
-        assertEquals("config_updated", config.getFirst().get("type").asText());
+        assertEquals("config_updated", config.getFirst().get("type").asString());
         assertEquals(put.get("revision"), config.getFirst().get("revision"));
     }
 
@@ -144,7 +144,7 @@ class ConfigAckResourceTest {
                 .get("messages")
                 .forEach(message -> told.add(message.get("data")));
         return told.stream()
-                .filter(news -> news.get("proposal").asText().equals(proposal))
+                .filter(news -> news.get("proposal").asString().equals(proposal))
                 .toList();
     }
 }

@@ -75,7 +75,7 @@ class ConfigAppResourceTest {
                 "application/_base", "orders/_base", "application/prod", "orders/prod", "application/eu", "orders/eu");
         for (String layer : layers) {
             set(layer + "/winner", '"' + layer + '"');
-            assertEquals(layer, server.get(PROD + ",eu").json().path("winner").asText());
+            assertEquals(layer, server.get(PROD + ",eu").json().path("winner").asString());
         }
         set("orders/default/winner", "\"default\"");
         set("orders-api/prod/other", "1");
@@ -84,7 +84,7 @@ class ConfigAppResourceTest {
                 "{\"winner\":\"default\"}", server.get("/v1/config-apps/orders").body());
         assertEquals(
                 layers.stream().map(layer -> layer + "/").toList(),
-                server.get(PROD + ",eu&as=layers").json().findValuesAsText("prefix"));
+                server.get(PROD + ",eu&as=layers").json().findValuesAsString("prefix"));
         assertEquals(
                 "[{\"name\":\"winner\",\"value\":\"orders/prod\",\"path\":\"orders/prod/winner\",\"hides\":[\"application/prod/winner\",\"orders/_base/winner\",\"application/_base/winner\"]}]",
                 server.get(PROD + "&as=explain").json().path("values").toString());
@@ -178,8 +178,10 @@ class ConfigAppResourceTest {
                         .body());
         assertEquals("{\"pool\":1}", server.get(target).body());
 
-        String id =
-                server.get("/v1/config-rollouts").json().findValuesAsText("id").getFirst();
+        String id = server.get("/v1/config-rollouts")
+                .json()
+                .findValuesAsString("id")
+                .getFirst();
         assertEquals(
                 "{\"pool\":1}",
                 pollDuring(target, () -> server.post("/v1/config-rollouts/" + id + ":abort", ""))

@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ProgramForm;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.store.data.Bytes;
@@ -27,6 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What each form says is what its usual reader reads. SnakeYAML reads YAML 1.1, as PyYAML does. */
 class ConfigFormsTest {
@@ -115,7 +115,7 @@ class ConfigFormsTest {
 
     private static JsonNode value(SplittableRandom random, int depth) {
         return switch (random.nextInt(depth > 2 ? 5 : 7)) {
-            case 0, 1 -> JSON.textNode(text(random));
+            case 0, 1 -> JSON.stringNode(text(random));
             case 2, 3 -> number(NUMBERS.get(random.nextInt(NUMBERS.size())));
             case 4 -> random.nextBoolean() ? JSON.nullNode() : JSON.booleanNode(random.nextBoolean());
             case 5 -> {
@@ -160,7 +160,7 @@ class ConfigFormsTest {
 
     private static void assertSame(JsonNode expected, Object read, String what) {
         switch (expected.getNodeType()) {
-            case STRING -> assertEquals(expected.textValue(), read, what);
+            case STRING -> assertEquals(expected.stringValue(null), read, what);
             case BOOLEAN -> assertEquals(expected.booleanValue(), read, what);
             case NULL -> assertEquals(null, read, what);
             case NUMBER -> {
@@ -178,7 +178,7 @@ class ConfigFormsTest {
             default -> {
                 Map<?, ?> map = (Map<?, ?>) read;
                 assertEquals(expected.size(), map.size(), what);
-                for (Iterator<String> names = expected.fieldNames(); names.hasNext(); ) {
+                for (Iterator<String> names = expected.propertyNames().iterator(); names.hasNext(); ) {
                     String name = names.next();
                     assertTrue(map.containsKey(name), () -> what + " lacks " + name);
                     assertSame(expected.get(name), map.get(name), what);
@@ -206,7 +206,7 @@ class ConfigFormsTest {
                 String name = path.substring(path.startsWith("z/") ? 2 : 4);
                 assertTrue(branch.containsKey(name), () -> yaml);
                 assertSame(value, branch.get(name), yaml);
-                String text = value.isTextual() ? value.textValue() : value.toString();
+                String text = value.isString() ? value.stringValue(null) : value.toString();
                 assertEquals(text, properties.getProperty(path.replace('/', '.')), written);
             });
         }

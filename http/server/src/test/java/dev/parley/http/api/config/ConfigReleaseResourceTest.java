@@ -2,7 +2,6 @@ package dev.parley.http.api.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.ConfigCommand;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Dry runs, conditional and large releases, and the history after a compaction. */
 class ConfigReleaseResourceTest {
@@ -93,7 +93,7 @@ class ConfigReleaseResourceTest {
 
             HttpReply invalid = post(target, body("dry/port", "'http'", rest));
             assertEquals(422, invalid.status());
-            assertEquals("dry/port", invalid.json().at("/errors/0/field").asText());
+            assertEquals("dry/port", invalid.json().at("/errors/0/field").asString());
             assertEquals(
                     "path-conflict",
                     post(target, body("dry/db/host", "1", rest)).problem());
@@ -120,7 +120,7 @@ class ConfigReleaseResourceTest {
 
         HttpReply second = post(RELEASES, body("race/b", "2", unchanged("race/", since)));
         assertEquals(412, second.status(), second::toString);
-        assertEquals("race/a", second.json().get("path").asText());
+        assertEquals("race/a", second.json().get("path").asString());
         assertEquals(first.json().get("revision"), second.json().get("revision"));
         assertEquals(
                 412,
@@ -149,7 +149,7 @@ class ConfigReleaseResourceTest {
     void aBadConditionIsRefusedByItsField(String condition, String field) {
         HttpReply refused = post(RELEASES, body("bad", "1", ",'unchanged':" + condition));
         assertEquals(4, refused.status() / 100, refused::toString);
-        assertEquals(field, refused.json().get("field").asText());
+        assertEquals(field, refused.json().get("field").asString());
     }
 
     @Test
@@ -168,7 +168,7 @@ class ConfigReleaseResourceTest {
         assertEquals(1, rollout.at("/changes/9999/previous").asInt());
         assertEquals(
                 200,
-                post(ROLLOUTS + "/" + rollout.get("id").asText() + ":finish" + LONG_TIMEOUT, "")
+                post(ROLLOUTS + "/" + rollout.get("id").asString() + ":finish" + LONG_TIMEOUT, "")
                         .status());
         assertEquals("2", server.get("/v1/config/large/9999").body());
         compact();
@@ -210,7 +210,7 @@ class ConfigReleaseResourceTest {
         set("old/host", "\"a\"");
         server.delete("/v1/config/old/host?comment=unused");
         String id =
-                post(ROLLOUTS, body("old/pool", "20", STAGES)).json().get("id").asText();
+                post(ROLLOUTS, body("old/pool", "20", STAGES)).json().get("id").asString();
         JsonNode finished = post(ROLLOUTS + "/" + id + ":finish", "").json();
         assertEquals(
                 "[{\"path\":\"old/pool\",\"value\":20,\"previous\":10}]",

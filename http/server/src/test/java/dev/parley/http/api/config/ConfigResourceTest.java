@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
@@ -42,6 +41,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class ConfigResourceTest {
     private TestServer server;
@@ -71,7 +71,7 @@ class ConfigResourceTest {
         assertEquals(name, reply.problem(), reply::toString);
         assertTrue(reply.revision() >= 0);
         if (reply.json().has("outcome")) {
-            assertEquals("not-applied", reply.json().get("outcome").asText());
+            assertEquals("not-applied", reply.json().get("outcome").asString());
         }
     }
 
@@ -93,12 +93,12 @@ class ConfigResourceTest {
         HttpReply stored = server.put("/v1/config/db/host", "\"db.example\"", "Parley-Author: me");
         assertEquals(201, stored.status(), stored::toString);
         JsonNode body = stored.json();
-        assertEquals("db/host", body.get("path").asText());
-        assertEquals("db.example", body.get("value").asText());
+        assertEquals("db/host", body.get("path").asString());
+        assertEquals("db.example", body.get("value").asString());
         assertEquals(stored.revision(), body.get("revision").asLong());
         assertEquals("\"" + stored.revision() + "\"", stored.header("ETag").orElseThrow());
         assertEquals("/v1/config/db/host", stored.header("Location").orElseThrow());
-        assertEquals("ack", body.at("/votes/n1/vote").asText());
+        assertEquals("ack", body.at("/votes/n1/vote").asString());
         assertEquals(0, body.at("/applied/n1/after_ms").asInt(-1));
         HttpReply read = server.get("/v1/config/db/host");
         assertEquals(200, read.status());
@@ -108,11 +108,11 @@ class ConfigResourceTest {
         assertEquals(200, server.put("/v1/config/db/host", "{\"a\": 1.50}").status());
         assertEquals("{\"a\": 1.50}", server.get("/v1/config/db/host").body());
         JsonNode proposal = server.get(
-                        "/v1/config-proposals/" + body.get("proposal").asText())
+                        "/v1/config-proposals/" + body.get("proposal").asString())
                 .json();
-        assertEquals("committed", proposal.get("state").asText());
+        assertEquals("committed", proposal.get("state").asString());
         assertEquals(stored.revision(), proposal.get("revision").asLong());
-        assertEquals("me", proposal.get("author").asText());
+        assertEquals("me", proposal.get("author").asString());
         assertEquals("[\"n1\"]", proposal.get("voters").toString());
     }
 
@@ -127,7 +127,7 @@ class ConfigResourceTest {
                 server.get("/v1/config-history?path=a")
                         .json()
                         .at("/items/0/comment")
-                        .asText());
+                        .asString());
         assertProblem(404, "no-such-path", server.get("/v1/config/a"));
         assertEquals("0", server.delete("/v1/config/a").header("Parley-Deleted").orElseThrow());
         assertProblem(412, "precondition-failed", server.delete("/v1/config/a", "If-Match: *"));
@@ -143,7 +143,7 @@ class ConfigResourceTest {
         HttpReply failed = server.put("/v1/config/a", "2", "If-Match: \"9999\"");
         assertProblem(412, "precondition-failed", failed);
         assertEquals(revision, failed.json().get("revision").asLong());
-        assertEquals("If-Match", failed.json().get("field").asText());
+        assertEquals("If-Match", failed.json().get("field").asString());
         assertProblem(412, "precondition-failed", server.put("/v1/config/a", "2", "If-None-Match: *"));
         assertEquals(
                 200,
@@ -160,14 +160,14 @@ class ConfigResourceTest {
         HttpReply refused = withOneVote(timeout -> server.put("/v1/config/a?" + timeout, "2"));
         assertProblem(503, "too-few-votes", refused);
         assertTrue(refused.header("Retry-After").isPresent());
-        assertEquals("ack", refused.json().at("/votes/n1/vote").asText());
-        String proposal = refused.json().get("proposal").asText();
+        assertEquals("ack", refused.json().at("/votes/n1/vote").asString());
+        String proposal = refused.json().get("proposal").asString();
         assertEquals(
                 "aborted",
                 server.get("/v1/config-proposals/" + proposal)
                         .json()
                         .get("state")
-                        .asText());
+                        .asString());
         assertEquals("1", server.get("/v1/config/a").body());
         assertEquals(200, server.put("/v1/config/a?quorum=1", "3").status());
         assertProblem(422, "quorum-too-large", server.put("/v1/config/a?quorum=3", "3"));
@@ -230,7 +230,7 @@ class ConfigResourceTest {
         String two = "{\"changes\":[{\"path\":\"a\",\"value\":2},{\"path\":\"b\",\"value\":2}]}";
         HttpReply several = server.post("/v1/config-releases", two, "If-None-Match: *");
         assertProblem(400, "malformed-header", several);
-        assertEquals("If-None-Match", several.json().get("field").asText());
+        assertEquals("If-None-Match", several.json().get("field").asString());
         assertProblem(412, "precondition-failed", server.post("/v1/config-releases", one, "If-None-Match: *"));
         assertEquals("1", server.get("/v1/config/a").body());
         assertEquals(
@@ -249,7 +249,7 @@ class ConfigResourceTest {
         put("a/b", "1");
         HttpReply below = server.put("/v1/config/a/b/c", "1");
         assertProblem(409, "path-conflict", below);
-        assertEquals("a/b", below.json().get("path").asText());
+        assertEquals("a/b", below.json().get("path").asString());
         assertProblem(409, "path-conflict", server.put("/v1/config/a", "1"));
     }
 
@@ -269,7 +269,7 @@ class ConfigResourceTest {
         HttpReply refused = server.put("/v1/config/db/main", "{\"port\":\"x\"}");
         assertProblem(422, "rejected", refused);
         assertEquals(2, refused.json().get("errors").size(), refused::toString);
-        assertEquals("db/main", refused.json().at("/errors/0/field").asText());
+        assertEquals("db/main", refused.json().at("/errors/0/field").asString());
         assertEquals(before, server.revision());
         assertEquals(
                 201,
@@ -277,7 +277,7 @@ class ConfigResourceTest {
         assertEquals(201, server.put("/v1/config/other", "1").status());
         assertEquals(
                 "db/",
-                server.get("/v1/config-schemas").json().at("/items/0/prefix").asText());
+                server.get("/v1/config-schemas").json().at("/items/0/prefix").asString());
         assertEquals(204, server.delete("/v1/config-schemas/db/").status());
         assertProblem(404, "no-such-schema", server.get("/v1/config-schemas/db/"));
         assertProblem(404, "no-such-schema", server.delete("/v1/config-schemas/db/"));
@@ -315,7 +315,7 @@ class ConfigResourceTest {
         assertEquals(4, history.get("items").size());
         assertEquals(revision, history.at("/items/2/revision").asLong());
         for (int item = 0; item < 3; item++) {
-            assertEquals("why", history.at("/items/" + item + "/comment").asText(), "also of what was deleted");
+            assertEquals("why", history.at("/items/" + item + "/comment").asString(), "also of what was deleted");
         }
         assertProblem(
                 409,
@@ -361,7 +361,7 @@ class ConfigResourceTest {
         HttpReply tooLong =
                 server.post("/v1/config-rollbacks", "{\"prefix\":\"" + "x".repeat(1_025) + "\",\"revision\":1}");
         assertProblem(400, "malformed-field", tooLong);
-        assertEquals("/prefix", tooLong.json().get("field").asText());
+        assertEquals("/prefix", tooLong.json().get("field").asString());
     }
 
     @Test
@@ -392,7 +392,7 @@ class ConfigResourceTest {
         HttpReply yaml = server.get("/v1/config?prefix=app/&as=yaml");
         assertEquals("application/yaml", yaml.header("Content-Type").orElseThrow());
         assertInert(yaml);
-        JsonNode read = new com.fasterxml.jackson.dataformat.yaml.YAMLMapper().readTree(yaml.body());
+        JsonNode read = new tools.jackson.dataformat.yaml.YAMLMapper().readTree(yaml.body());
         assertEquals(server.get("/v1/config?as=tree").json(), read);
         Properties properties = new Properties();
         properties.load(new StringReader(server.get("/v1/config?as=properties").body()));
@@ -429,7 +429,7 @@ class ConfigResourceTest {
         server.post("/v1/compact", "{\"revision\":" + last + "}");
         JsonNode page = server.get("/v1/config-history?path=h").json();
         assertEquals(last, page.at("/items/0/revision").asLong());
-        assertEquals(List.of("3", "2", "1"), page.findValuesAsText("value"));
+        assertEquals(List.of("3", "2", "1"), page.findValuesAsString("value"));
     }
 
     @Test
@@ -464,7 +464,7 @@ class ConfigResourceTest {
             SseClient.Message message = watcher.next();
             assertEquals(first, message.revision());
             assertEquals(1, message.data().at("/events/0/value").asInt());
-            assertEquals("w/a", message.data().at("/events/0/path").asText());
+            assertEquals("w/a", message.data().at("/events/0/path").asString());
             server.put("/v1/kv/w/a", "a key is no entry");
             put("elsewhere", "1");
             put("w/a", "{\"deep\":true}");
@@ -472,7 +472,7 @@ class ConfigResourceTest {
             assertTrue(next.data().at("/events/0/value/deep").asBoolean());
             assertEquals(1, next.data().at("/events/0/prev/value").asInt());
             server.delete("/v1/config/w/a");
-            assertEquals("delete", watcher.next().data().at("/events/0/type").asText());
+            assertEquals("delete", watcher.next().data().at("/events/0/type").asString());
         }
         HttpReply poll = server.get("/v1/config-watch?path=w/a&from=" + first + "&wait=1s", "Accept: application/json");
         assertEquals(first, poll.json().get("revision").asLong());

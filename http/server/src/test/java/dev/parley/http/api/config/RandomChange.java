@@ -1,10 +1,5 @@
 package dev.parley.http.api.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.JsonNodeType;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +8,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.JsonNodeType;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Random layers, one change of them, and an oracle that says whether the change needs a warning. The oracle knows only what the author meant
@@ -57,7 +57,7 @@ public record RandomChange(
 
     public static RandomChange of(Random random) {
         Map<String, JsonNode> entries = new TreeMap<>();
-        entries.put("bare/_base/owner", JSON.textNode("ann"));
+        entries.put("bare/_base/owner", JSON.stringNode("ann"));
         for (String layer : LAYERS) {
             randomLayer(random).forEach((entry, value) -> entries.put(layer + entry, value));
         }
@@ -76,13 +76,13 @@ public record RandomChange(
             String service = layer.substring(0, layer.indexOf('/'));
             String slip = pick(
                     random, List.of("/" + path, service + "//" + entry, layer + "/" + entry, path + "/", path + " "));
-            return new RandomChange(entries, layer, name, slip, Optional.of(JSON.textNode("new")));
+            return new RandomChange(entries, layer, name, slip, Optional.of(JSON.stringNode("new")));
         }
         return new RandomChange(entries, layer, name, path, Optional.of(valueFor(random, name)));
     }
 
     private static Map<String, JsonNode> randomLayer(Random random) {
-        Map<String, JsonNode> layer = new HashMap<>(Map.of("owner", JSON.textNode("bob")));
+        Map<String, JsonNode> layer = new HashMap<>(Map.of("owner", JSON.stringNode("bob")));
         for (String name : List.of("checkout.enabled", "db.pool")) {
             String[] keys = name.split("\\.");
             JsonNode value = valueFor(random, name);
@@ -106,20 +106,20 @@ public record RandomChange(
             }
         }
         if (random.nextBoolean()) {
-            layer.put(random.nextBoolean() ? "pages[404]" : "pages[503]", JSON.textNode(text(random)));
+            layer.put(random.nextBoolean() ? "pages[404]" : "pages[503]", JSON.stringNode(text(random)));
         }
         return layer;
     }
 
     private static JsonNode valueFor(Random random, String name) {
-        JsonNode text = JSON.textNode(text(random));
+        JsonNode text = JSON.stringNode(text(random));
         JsonNode number = JSON.numberNode(random.nextInt(1_000));
         JsonNode flag = JSON.booleanNode(random.nextBoolean());
         ArrayNode list = JSON.arrayNode();
         random.ints(1 + random.nextInt(3)).forEach(element -> list.add("h" + element));
         return switch (name) {
             case "checkout.enabled" ->
-                pick(random, List.of(flag, flag, flag, JSON.textNode("false"), number, JSON.nullNode()));
+                pick(random, List.of(flag, flag, flag, JSON.stringNode("false"), number, JSON.nullNode()));
             case "db.pool" -> pick(random, List.of(number, number, number, text, JSON.nullNode()));
             case "hosts" -> list;
             default -> text;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
@@ -15,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ChannelResourceTest {
     private static TestServer server;
@@ -33,7 +33,7 @@ class ChannelResourceTest {
         HttpReply reply = server.post("/v1/channels/" + topic + "/messages", "{\"data\":" + data + "}");
         assertEquals(202, reply.status(), reply::toString);
         assertFalse(reply.header("Parley-Revision").isPresent());
-        return reply.json().get("id").asText();
+        return reply.json().get("id").asString();
     }
 
     private static List<String> data(HttpReply reply) {
@@ -54,14 +54,14 @@ class ChannelResourceTest {
                         all.json().at("/messages/0/data").toString(),
                         all.json().at("/messages/1/data").toString(),
                         all.body().replaceAll("(?s).*\"data\":(1e400).*", "$1")));
-        assertEquals(ids.get(0), all.json().at("/messages/0/id").asText());
-        assertEquals("n1", all.json().at("/messages/0/node").asText());
+        assertEquals(ids.get(0), all.json().at("/messages/0/id").asString());
+        assertEquals("n1", all.json().at("/messages/0/node").asString());
         assertEquals(
                 2,
                 data(server.get("/v1/channels/t/messages?after=" + ids.get(0))).size());
         HttpReply page = server.get("/v1/channels/t/messages?limit=2");
         assertEquals(2, data(page).size());
-        String next = page.json().get("next").asText();
+        String next = page.json().get("next").asString();
         assertEquals(
                 1, data(server.get("/v1/channels/t/messages?after=" + next)).size());
         assertEquals(
@@ -97,7 +97,7 @@ class ChannelResourceTest {
         publish("large", "\"" + "x".repeat(most - 2) + "\"");
         HttpReply reply = server.post("/v1/channels/large/messages", "{\"data\":\"" + "x".repeat(most - 1) + "\"}");
         assertEquals(413, reply.status(), reply::toString);
-        assertEquals("/data", reply.json().get("field").asText());
+        assertEquals("/data", reply.json().get("field").asString());
         assertEquals(1, data(server.get("/v1/channels/large/messages")).size());
     }
 
@@ -108,26 +108,26 @@ class ChannelResourceTest {
                 server.get("/v1/channels/t/messages?after=zzz")
                         .json()
                         .get("field")
-                        .asText());
+                        .asString());
         assertEquals(
                 "limit",
                 server.get("/v1/channels/t/messages?limit=0")
                         .json()
                         .get("field")
-                        .asText());
+                        .asString());
         assertEquals(
                 "Last-Event-ID",
                 server.get("/v1/channels/t/messages", "Last-Event-ID: ?")
                         .json()
                         .get("field")
-                        .asText());
+                        .asString());
         assertEquals(
                 400,
                 server.post("/v1/channels/t/messages", "{\"data\":1,\"data\":2}")
                         .status());
         assertEquals(
                 "/data",
-                server.post("/v1/channels/t/messages", "{}").json().get("field").asText());
+                server.post("/v1/channels/t/messages", "{}").json().get("field").asString());
         assertEquals(
                 400, server.post("/v1/channels/t%2Fx/messages", "{\"data\":1}").status());
         assertEquals(

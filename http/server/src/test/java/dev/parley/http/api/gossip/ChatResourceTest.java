@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.gossip.chat.ChatPosition;
 import dev.parley.http.api.access.RightsMatrix;
 import dev.parley.http.server.HttpReply;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ChatResourceTest {
     private static TestServer server;
@@ -50,7 +50,7 @@ class ChatResourceTest {
         List<String> texts = new ArrayList<>();
         reply.json()
                 .get("messages")
-                .forEach(message -> texts.add(message.get("text").asText()));
+                .forEach(message -> texts.add(message.get("text").asString()));
         return texts;
     }
 
@@ -59,12 +59,12 @@ class ChatResourceTest {
     @DisplayName("a message has a user, a text and a time, and says where it stands")
     void aMessageIsPostedAndRead() {
         JsonNode first = post("talk", "hello");
-        assertEquals(first.get("stamp").asText() + "-n1", first.get("id").asText());
-        assertEquals("talk", first.get("room").asText());
-        assertEquals("ann", first.get("user").asText());
+        assertEquals(first.get("stamp").asString() + "-n1", first.get("id").asString());
+        assertEquals("talk", first.get("room").asString());
+        assertEquals("ann", first.get("user").asString());
         assertEquals(1, first.get("sequence").asInt());
         assertEquals(1, first.get("durable_on").asInt());
-        assertTrue(first.get("at").asText().endsWith("Z"));
+        assertTrue(first.get("at").asString().endsWith("Z"));
         JsonNode second = post("talk", "again");
         post("talk", "and again");
         String base = "/v1/chat/rooms/talk/messages";
@@ -73,11 +73,11 @@ class ChatResourceTest {
         assertTrue(server.get(base + "?limit=2").json().get("more").asBoolean());
         assertEquals(
                 List.of("hello"),
-                texts(server.get(base + "?before=" + second.get("id").asText())));
+                texts(server.get(base + "?before=" + second.get("id").asString())));
         assertEquals(
                 List.of("and again"),
-                texts(server.get(base + "?after=" + second.get("id").asText())));
-        String position = server.get(base).json().get("position").asText();
+                texts(server.get(base + "?after=" + second.get("id").asString())));
+        String position = server.get(base).json().get("position").asString();
         assertEquals(List.of(), texts(server.get(base + "?after=" + position)));
         post("talk", "later");
         assertEquals(List.of("later"), texts(server.get(base + "?after=" + position)));
@@ -88,7 +88,7 @@ class ChatResourceTest {
 
     @Test
     void whoReadsOnBehindAMessageIsShownEveryPage() {
-        String after = post("pages", "0").get("id").asText();
+        String after = post("pages", "0").get("id").asString();
         for (int i = 1; i <= 5; i++) {
             post("pages", Integer.toString(i));
         }
@@ -96,7 +96,7 @@ class ChatResourceTest {
         for (int page = 0; page < 3; page++) {
             HttpReply reply = server.get("/v1/chat/rooms/pages/messages?limit=2&after=" + after);
             read.addAll(texts(reply));
-            after = reply.json().get("position").asText();
+            after = reply.json().get("position").asString();
         }
         assertEquals(List.of("1", "2", "3", "4", "5"), read);
         post("pages", "6");
@@ -120,14 +120,14 @@ class ChatResourceTest {
             post("stream", "one");
             SseClient.Message message = events.next();
             assertEquals("message", message.name());
-            assertEquals("one", message.data().get("text").asText());
+            assertEquals("one", message.data().get("text").asString());
             last = message.id();
         }
         post("stream", "two");
         try (SseClient events = SseClient.open(server, "/v1/chat/rooms/stream/events", "Last-Event-ID: " + last)) {
-            assertEquals("two", events.next().data().get("text").asText());
+            assertEquals("two", events.next().data().get("text").asString());
             post("stream", "three");
-            assertEquals("three", events.next().data().get("text").asText());
+            assertEquals("three", events.next().data().get("text").asString());
         }
     }
 
@@ -142,7 +142,7 @@ class ChatResourceTest {
         post("quiet", "during the break");
 
         try (SseClient events = SseClient.open(server, "/v1/chat/rooms/quiet/events", "Last-Event-ID: " + first)) {
-            assertEquals("during the break", events.next().data().get("text").asText());
+            assertEquals("during the break", events.next().data().get("text").asString());
         }
     }
 
@@ -151,14 +151,14 @@ class ChatResourceTest {
         String last = server.get("/v1/chat/rooms/broken/messages")
                 .json()
                 .get("position")
-                .asText();
+                .asString();
         List<String> texts = List.of("one", "two", "three");
         texts.forEach(text -> post("broken", text));
 
         for (String text : texts) {
             try (SseClient events = SseClient.open(server, "/v1/chat/rooms/broken/events", "Last-Event-ID: " + last)) {
                 SseClient.Message message = events.next();
-                assertEquals(text, message.data().get("text").asText());
+                assertEquals(text, message.data().get("text").asString());
                 last = message.id();
             }
         }
@@ -178,7 +178,7 @@ class ChatResourceTest {
                 .asBoolean());
         try (SseClient events = SseClient.open(server, "/v1/chat/rooms/gap/events?after=" + position)) {
             assertEquals("gap", events.next().name());
-            assertEquals("next", events.next().data().get("text").asText());
+            assertEquals("next", events.next().data().get("text").asString());
         }
     }
 
@@ -196,8 +196,8 @@ class ChatResourceTest {
             JsonNode message = users.done("root", "GET /v1/chat/rooms/app1/messages")
                     .json()
                     .at("/messages/0");
-            assertEquals("ann", message.path("user").asText());
-            assertEquals("app_inside", message.path("authenticated_user").asText());
+            assertEquals("ann", message.path("user").asString());
+            assertEquals("app_inside", message.path("authenticated_user").asString());
         }
     }
 
@@ -226,7 +226,7 @@ class ChatResourceTest {
 
     private static String field(HttpReply reply) {
         assertEquals(400, reply.status(), reply::toString);
-        return reply.json().get("field").asText();
+        return reply.json().get("field").asString();
     }
 
     @Test

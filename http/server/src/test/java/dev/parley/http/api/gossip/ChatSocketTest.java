@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.coordination.gossip.MeshTrio;
 import dev.parley.coordination.gossip.chat.ClusterKnowledge;
 import dev.parley.coordination.gossip.group.Groups;
@@ -31,6 +28,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ChatSocketTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -68,7 +68,7 @@ class ChatSocketTest {
             if (last) {
                 try {
                     frames.add(JSON.readTree(text.toString()));
-                } catch (JsonProcessingException malformed) {
+                } catch (JacksonException malformed) {
                     throw new IllegalStateException(malformed);
                 }
                 text.setLength(0);
@@ -92,7 +92,7 @@ class ChatSocketTest {
             while (true) {
                 JsonNode frame = frames.poll(1, TimeUnit.MINUTES);
                 assertTrue(frame != null, "no " + type);
-                if (frame.get("type").asText().equals(type)) {
+                if (frame.get("type").asString().equals(type)) {
                     return frame;
                 }
             }
@@ -118,23 +118,23 @@ class ChatSocketTest {
         server.post("/v1/chat/rooms/a/messages", "{\"user\":\"zoe\",\"text\":\"earlier\"}");
         try (Client ann = client("a", "?user=ann");
                 Client bob = client("a", "")) {
-            assertEquals("earlier", ann.next("history").at("/messages/0/text").asText());
+            assertEquals("earlier", ann.next("history").at("/messages/0/text").asString());
             bob.next("history");
             ann.send("{\"type\":\"message\",\"text\":\"hi\",\"client_id\":\"c1\"}");
             JsonNode ack = ann.next("ack");
-            assertEquals("c1", ack.get("client_id").asText());
-            assertEquals(ack.get("stamp").asText() + "-n1", ack.get("id").asText());
+            assertEquals("c1", ack.get("client_id").asString());
+            assertEquals(ack.get("stamp").asString() + "-n1", ack.get("id").asString());
             JsonNode heard = bob.next("message");
-            assertEquals("ann", heard.get("user").asText());
-            assertEquals("hi", heard.get("text").asText());
+            assertEquals("ann", heard.get("user").asString());
+            assertEquals("hi", heard.get("text").asString());
             assertEquals(ack.get("id"), heard.get("id"));
             bob.send("plain text is a message, too");
             bob.next("ack");
             JsonNode plain = ann.next("message");
-            assertEquals("Guest", plain.get("user").asText());
-            assertEquals("plain text is a message, too", plain.get("text").asText());
+            assertEquals("Guest", plain.get("user").asString());
+            assertEquals("plain text is a message, too", plain.get("text").asString());
             assertTrue(ann.frames.stream()
-                    .noneMatch(frame -> frame.path("text").asText().equals("hi")));
+                    .noneMatch(frame -> frame.path("text").asString().equals("hi")));
         }
     }
 
@@ -148,14 +148,14 @@ class ChatSocketTest {
         try (Client client = client("b", "")) {
             JsonNode history = client.next("history");
             assertEquals(50, history.get("messages").size());
-            assertEquals("10", history.at("/messages/0/text").asText());
-            position = history.get("position").asText();
+            assertEquals("10", history.at("/messages/0/text").asString());
+            position = history.get("position").asString();
         }
         server.post("/v1/chat/rooms/b/messages", "{\"text\":\"missed\"}");
         try (Client client = client("b", "?after=" + position)) {
             JsonNode history = client.next("history");
             assertEquals(1, history.get("messages").size());
-            assertEquals("missed", history.at("/messages/0/text").asText());
+            assertEquals("missed", history.at("/messages/0/text").asString());
         }
     }
 
@@ -167,7 +167,7 @@ class ChatSocketTest {
             Client bob = client("c", "?user=bob");
             bob.next("history");
             JsonNode joined = ann.next("presence");
-            while (!joined.path("joined").asText().equals("bob")) {
+            while (!joined.path("joined").asString().equals("bob")) {
                 joined = ann.next("presence");
             }
             assertEquals(
@@ -175,7 +175,7 @@ class ChatSocketTest {
                     server.get("/v1/chat/rooms/c/presence").json().get("users").size());
             assertTrue(server.get("/v1/groups/chat_clients").body().contains("\"member\":\"bob\""));
             bob.close();
-            assertEquals("bob", ann.next("presence").get("left").asText());
+            assertEquals("bob", ann.next("presence").get("left").asString());
             await().until(() ->
                     server.get("/v1/chat/rooms/c/presence").json().get("users").size() == 1);
         }
@@ -191,13 +191,13 @@ class ChatSocketTest {
             one.next("history");
             other.next("history");
             one.send("{\"type\":\"message\",\"text\":\"hi\"}");
-            assertEquals("hi", other.next("message").get("text").asText());
+            assertEquals("hi", other.next("message").get("text").asString());
             one.close();
             other.send("{\"type\":\"message\",\"text\":\"still here\"}");
             other.next("ack");
             assertTrue(server.get("/v1/chat/rooms/twice/presence").body().contains("\"ann\""));
             other.close();
-            assertEquals("ann", bob.next("presence").path("left").asText("ann"));
+            assertEquals("ann", bob.next("presence").path("left").asString("ann"));
             await().until(() ->
                     !server.get("/v1/chat/rooms/twice/presence").body().contains("\"ann\""));
         }
@@ -217,9 +217,9 @@ class ChatSocketTest {
                 client.send(frame);
                 JsonNode problem = client.next("error").get("problem");
                 assertEquals(400, problem.get("status").asInt(), frame);
-                assertEquals("not-applied", problem.get("outcome").asText());
-                assertEquals("n1", problem.get("node").asText());
-                assertFalse(problem.get("request_id").asText().isEmpty());
+                assertEquals("not-applied", problem.get("outcome").asString());
+                assertEquals("n1", problem.get("node").asString());
+                assertFalse(problem.get("request_id").asString().isEmpty());
             }
             client.send("{\"no\":\"type\"}");
             client.next("ack");
@@ -343,7 +343,7 @@ class ChatSocketTest {
 
             for (String change : List.of("joined", "left")) {
                 for (int i = 0; i < crowd.size(); i++) {
-                    assertEquals("user-" + i, ann.next("presence").path(change).asText());
+                    assertEquals("user-" + i, ann.next("presence").path(change).asString(""));
                 }
             }
             ann.send("still here");

@@ -37,8 +37,8 @@ final class GossipNamesTest {
         }
         await().until(() -> send.apply("app_outside", "other").status() / 100 == 2);
         var refusal = send.apply("app_inside", "app-more").json();
-        assertEquals(limit, refusal.path("limit").asText());
-        assertEquals("share", refusal.path("exhausted").asText());
+        assertEquals(limit, refusal.path("limit").asString());
+        assertEquals("share", refusal.path("exhausted").asString());
         assertEquals(
                 max + 1, users.done("root", "GET " + path).json().path(limit).size());
 

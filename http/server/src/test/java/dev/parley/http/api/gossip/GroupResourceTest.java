@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.message.Answer;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
@@ -20,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class GroupResourceTest {
     private static TestServer server;
@@ -43,13 +43,13 @@ class GroupResourceTest {
         assertEquals(200, server.put("/v1/groups/g/members/ann", "{\"age\":8}").status());
         server.put("/v1/groups/g/members/bob", "");
         JsonNode shown = server.get("/v1/groups/g?scope=local").json();
-        assertEquals("g", shown.get("group").asText());
+        assertEquals("g", shown.get("group").asString());
         assertEquals(2, shown.get("members").size());
         JsonNode ann = shown.at("/members/0");
-        assertEquals("ann", ann.get("member").asText());
-        assertEquals("n1", ann.get("node").asText());
+        assertEquals("ann", ann.get("member").asString());
+        assertEquals("n1", ann.get("node").asString());
         assertEquals(8, ann.at("/data/age").asInt());
-        assertTrue(ann.get("joined_at").asText().matches("\\d{4}-.*T.*Z"));
+        assertTrue(ann.get("joined_at").asString().matches("\\d{4}-.*T.*Z"));
         assertTrue(shown.at("/members/1/data").isNull());
         assertEquals(204, server.delete("/v1/groups/g/members/ann").status());
         assertEquals(204, server.delete("/v1/groups/g/members/ann").status());
@@ -82,10 +82,10 @@ class GroupResourceTest {
             server.delete("/v1/groups/stream/members/ann");
             SseClient.Message joined = events.next();
             assertEquals("joined", joined.name());
-            assertEquals("ann", joined.data().get("member").asText());
+            assertEquals("ann", joined.data().get("member").asString());
             SseClient.Message message = events.next();
             assertEquals("message", message.name());
-            assertEquals("hi\nyou", message.data().at("/data/text").asText());
+            assertEquals("hi\nyou", message.data().at("/data/text").asString());
             assertEquals("left", events.next().name());
         }
     }
@@ -118,7 +118,7 @@ class GroupResourceTest {
 
     private static String field(HttpReply reply) {
         assertEquals(400, reply.status(), reply::toString);
-        return reply.json().get("field").asText();
+        return reply.json().get("field").asString();
     }
 
     @Test

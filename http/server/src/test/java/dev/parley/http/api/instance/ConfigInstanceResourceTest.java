@@ -3,7 +3,6 @@ package dev.parley.http.api.instance;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.TestServer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -14,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 final class ConfigInstanceResourceTest {
     private static final String APP = "/v1/config-apps/orders?profiles=prod&consistency=stale&client=";
@@ -51,11 +51,11 @@ final class ConfigInstanceResourceTest {
         List.of("a", "b", "c").forEach(name -> server.get(APP + name + ",zone=b"));
 
         JsonNode all = server.get(INSTANCES + "?profiles=prod").json();
-        assertEquals(List.of("behind", "current", "rejected", "canary"), all.findValuesAsText("state"));
-        assertEquals(List.of("too large"), all.findValuesAsText("reason"));
-        String next = server.get(INSTANCES + "?limit=3").json().get("next").asText();
+        assertEquals(List.of("behind", "current", "rejected", "canary"), all.findValuesAsString("state"));
+        assertEquals(List.of("too large"), all.findValuesAsString("reason"));
+        String next = server.get(INSTANCES + "?limit=3").json().get("next").asString();
         assertEquals(
-                List.of("d"), server.get(INSTANCES + "?after=" + next).json().findValuesAsText("client"));
+                List.of("d"), server.get(INSTANCES + "?after=" + next).json().findValuesAsString("client"));
         assertEquals(
                 0, server.get(INSTANCES + "?profiles=dev").json().get("items").size());
         assertEquals(403, server.get("/internal" + INSTANCES).status());
@@ -71,7 +71,7 @@ final class ConfigInstanceResourceTest {
         server.put("/v1/config/orders/prod/pool", "1");
         readAndReport("a", "b", "applied");
         server.delete("/v1/config/orders/prod/old");
-        assertEquals(List.of("behind"), server.get(INSTANCES).json().findValuesAsText("state"));
+        assertEquals(List.of("behind"), server.get(INSTANCES).json().findValuesAsString("state"));
     }
 
     @Test
@@ -93,7 +93,7 @@ final class ConfigInstanceResourceTest {
                     .until(
                             () -> server.get(INSTANCES + "?consistency=stale")
                                     .json()
-                                    .findValuesAsText("state"),
+                                    .findValuesAsString("state"),
                             List.of("gone", "current")::equals);
             long writes = server.node().replica().status().revision() - before;
             poll.cancel(true);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.fleet.VersionTag;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The request of an instance over HTTP, and what a node decides alone for clients of the released requests. */
 @Tag("slow")
@@ -92,7 +92,7 @@ final class InstancePollTest {
     }
 
     private String field(String target, String pointer) {
-        return server.get(target).json().at(pointer).asText();
+        return server.get(target).json().at(pointer).asString("");
     }
 
     private void ack(String client, long revision, String status) {
@@ -108,7 +108,7 @@ final class InstancePollTest {
         Client client = new Client("web-1").started();
         assertEquals(
                 List.of("applied", "applied"),
-                server.get("/v1/config-acks").json().findValuesAsText("status"));
+                server.get("/v1/config-acks").json().findValuesAsString("status"));
         long idle = server.revision();
         assertEquals(304, client.poll("healthy").status());
         assertEquals(idle, server.revision());
@@ -120,7 +120,7 @@ final class InstancePollTest {
         assertEquals("behind", field("/v1/config-instances/orders", "/items/0/state"));
         client.poll("rejected", "Parley-Running: " + running, "Parley-Reason: zu%20gro%C3%9F");
         JsonNode rejected = server.get("/v1/config-acks?status=rejected").json();
-        assertEquals(List.of("orders/prod/"), rejected.findValuesAsText("prefix"));
+        assertEquals(List.of("orders/prod/"), rejected.findValuesAsString("prefix"));
         assertEquals("zu groß", field("/v1/config-instances/orders", "/items/0/reason"));
     }
 
@@ -307,7 +307,7 @@ final class InstancePollTest {
         polling.poll("healthy");
         assertEquals(
                 List.of("unknown", "current"),
-                server.get("/v1/config-instances/orders").json().findValuesAsText("state"));
+                server.get("/v1/config-instances/orders").json().findValuesAsString("state"));
     }
 
     @Test

@@ -3,13 +3,10 @@ package dev.parley.http.api.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,6 +16,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class BulkResourceTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -47,11 +46,7 @@ class BulkResourceTest {
     }
 
     private static JsonNode node(String line) {
-        try {
-            return JSON.readTree(line);
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        return JSON.readTree(line);
     }
 
     private static void assertTotals(JsonNode last, int lines, int applied, int refused) {
@@ -83,7 +78,7 @@ class BulkResourceTest {
 
             assertEquals(line, own.get("/v1/export?prefix=").body());
             JsonNode item = node(own.get("/v1/kv?prefix=").body()).at("/items/0");
-            assertEquals("/y9h", item.at("/key_base64").asText(), item::toString);
+            assertEquals("/y9h", item.at("/key_base64").asString(), item::toString);
             String delete = own.post("/v1/txn", "{\"success\":[{\"delete\":{\"key_base64\":\"/y9h\"}}]}")
                     .body();
             assertEquals(1, node(delete).at("/results/0/delete/deleted").asInt(), delete);
@@ -132,25 +127,25 @@ class BulkResourceTest {
         assertTrue(answers.get(0).has("revision"));
         assertEquals(
                 "urn:parley:problem:unknown-field",
-                answers.get(1).at("/problem/type").asText());
-        assertEquals("/put/valu", answers.get(1).at("/problem/field").asText());
+                answers.get(1).at("/problem/type").asString());
+        assertEquals("/put/valu", answers.get(1).at("/problem/field").asString());
         assertEquals(
                 "urn:parley:problem:malformed-json",
-                answers.get(2).at("/problem/type").asText());
+                answers.get(2).at("/problem/type").asString());
         assertEquals(5, answers.get(3).get("line").asInt(), "the empty line has a number and no answer");
         assertEquals(
                 "urn:parley:problem:malformed-key",
-                answers.get(3).at("/problem/type").asText());
-        assertEquals("/put/value", answers.get(4).at("/problem/field").asText());
+                answers.get(3).at("/problem/type").asString());
+        assertEquals("/put/value", answers.get(4).at("/problem/field").asString());
         assertEquals(
                 "urn:parley:problem:malformed-json",
-                answers.get(5).at("/problem/type").asText());
-        assertEquals("/delete/prefix", answers.get(6).at("/problem/field").asText());
+                answers.get(5).at("/problem/type").asString());
+        assertEquals("/delete/prefix", answers.get(6).at("/problem/field").asString());
         assertEquals(
                 "urn:parley:problem:lease-not-found",
-                answers.get(7).at("/problem/type").asText());
+                answers.get(7).at("/problem/type").asString());
         assertEquals(409, answers.get(7).at("/problem/status").asInt());
-        assertEquals("not-applied", answers.get(7).at("/problem/outcome").asText());
+        assertEquals("not-applied", answers.get(7).at("/problem/outcome").asString());
         assertTrue(answers.get(8).has("revision"));
         assertTotals(answers.get(9), 9, 2, 7);
     }

@@ -18,7 +18,7 @@ final class HexadecimalLeaseIdTest {
                     server.post("/v1/leases/" + id + ":keepalive", ""),
                     server.put("/v1/kv/a?lease=" + id, "x"),
                     server.post("/v1/locks/a", "{\"owner\":\"a\",\"lease\":\"" + id + "\"}"))) {
-                assertTrue(reply.json().path("detail").asText().contains("hexadecimal id from etcdctl"), reply::body);
+                assertTrue(reply.json().path("detail").asString().contains("hexadecimal id from etcdctl"), reply::body);
             }
         }
     }

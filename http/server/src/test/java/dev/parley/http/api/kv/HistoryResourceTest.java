@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class HistoryResourceTest {
     private static TestServer server;
@@ -49,7 +49,7 @@ class HistoryResourceTest {
         long again = server.put("/v1/kv/h/all", "three").revision();
 
         JsonNode history = history(server, "h/all");
-        assertEquals("h/all", history.get("key").asText());
+        assertEquals("h/all", history.get("key").asString());
         assertFalse(history.get("more").asBoolean());
         assertTrue(history.get("next").isNull());
         JsonNode items = history.get("items");
@@ -57,20 +57,20 @@ class HistoryResourceTest {
         assertEquals(again, items.at("/0/revision").asLong());
         assertEquals(1, items.at("/0/version").asLong());
         assertEquals(again, items.at("/0/create_revision").asLong());
-        assertEquals("delete", items.at("/1/type").asText());
+        assertEquals("delete", items.at("/1/type").asString());
         assertEquals(deleted, items.at("/1/revision").asLong());
         assertFalse(items.get(1).has("value"));
         assertEquals(second, items.at("/2/revision").asLong());
         assertEquals(2, items.at("/2/version").asLong());
         JsonNode oldest = items.get(3);
         assertEquals(first, oldest.get("revision").asLong());
-        assertEquals("put", oldest.get("type").asText());
-        assertEquals("one", oldest.get("value").asText());
-        assertEquals("text/plain", oldest.get("content_type").asText());
-        assertEquals("ann", oldest.get("author").asText());
-        assertEquals("n1", oldest.get("node").asText());
+        assertEquals("put", oldest.get("type").asString());
+        assertEquals("one", oldest.get("value").asString());
+        assertEquals("text/plain", oldest.get("content_type").asString());
+        assertEquals("ann", oldest.get("author").asString());
+        assertEquals("n1", oldest.get("node").asString());
         assertTrue(
-                oldest.get("at").asText().matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z"),
+                oldest.get("at").asString().matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z"),
                 oldest::toString);
         assertFalse(items.get(2).has("author"));
     }
@@ -87,7 +87,7 @@ class HistoryResourceTest {
             JsonNode page = history(server, "h/pages?limit=3" + next);
             page.get("items").forEach(item -> read.add(item.get("revision").asLong()));
             more = page.get("more").asBoolean();
-            next = "&before=" + page.get("next").asText();
+            next = "&before=" + page.get("next").asString();
         }
         assertEquals(written, read);
     }
@@ -108,7 +108,7 @@ class HistoryResourceTest {
                 "b25l",
                 history(server, "h/form?base64=true")
                         .at("/items/0/value_base64")
-                        .asText());
+                        .asString());
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class KeyListResourceTest {
     private static TestServer server;
@@ -45,7 +45,7 @@ class KeyListResourceTest {
 
     private static List<String> keys(JsonNode list) {
         List<String> keys = new ArrayList<>();
-        list.get("items").forEach(item -> keys.add(item.get("key").asText()));
+        list.get("items").forEach(item -> keys.add(item.get("key").asString()));
         return keys;
     }
 
@@ -63,8 +63,8 @@ class KeyListResourceTest {
     @Test
     void anItemIsComplete() {
         JsonNode item = list("?prefix=a&limit=1").get("items").get(0);
-        assertEquals("value of a", item.get("value").asText());
-        assertEquals("text/plain", item.get("content_type").asText());
+        assertEquals("value of a", item.get("value").asString());
+        assertEquals("text/plain", item.get("content_type").asString());
         assertEquals(1, item.get("create_revision").asLong());
         assertEquals(1, item.get("mod_revision").asLong());
         assertEquals(1, item.get("version").asLong());
@@ -76,11 +76,11 @@ class KeyListResourceTest {
     void bytesThatAreNoTextComeAsBase64AndTextWhenWanted() {
         server.send("PUT", "/v1/kv/bytes", new byte[] {(byte) 0xff, 0});
         JsonNode item = list("?prefix=bytes").get("items").get(0);
-        assertEquals("/wA=", item.get("value_base64").asText());
+        assertEquals("/wA=", item.get("value_base64").asString());
         assertFalse(item.has("value"));
         assertEquals(
                 "dmFsdWUgb2YgYQ==",
-                list("?prefix=a&base64").get("items").get(0).get("value_base64").asText());
+                list("?prefix=a&base64").get("items").get(0).get("value_base64").asString());
         server.delete("/v1/kv/bytes");
     }
 
@@ -119,10 +119,10 @@ class KeyListResourceTest {
                 server.put("/v1/kv/page/" + seen.size() + "x", "new");
                 server.put("/v1/kv/page/4", "new");
                 server.delete("/v1/kv/page/2");
-                page = list(query + "&after=" + page.get("next").asText());
+                page = list(query + "&after=" + page.get("next").asString());
                 assertEquals(revision, page.get("revision").asLong());
                 page.get("items")
-                        .forEach(item -> assertEquals("old", item.get("value").asText()));
+                        .forEach(item -> assertEquals("old", item.get("value").asString()));
                 seen.addAll(keys(page));
             }
             assertTrue(page.get("next").isNull());
@@ -135,7 +135,7 @@ class KeyListResourceTest {
 
     @Test
     void aCursorOfAnotherListOrATamperedOneIsRefused() {
-        String next = list("?prefix=b/&limit=1").get("next").asText();
+        String next = list("?prefix=b/&limit=1").get("next").asString();
         for (String query : List.of(
                 "?prefix=a&after=" + next,
                 "?prefix=b/&reverse&after=" + next,
@@ -146,7 +146,7 @@ class KeyListResourceTest {
                 "?prefix=b/&count_only&after=" + next)) {
             HttpReply reply = server.get("/v1/kv" + query);
             assertEquals(400, reply.status(), query + " " + reply);
-            assertEquals("after", reply.json().get("field").asText());
+            assertEquals("after", reply.json().get("field").asString());
         }
         assertEquals(
                 400, server.get("/v1/kv?prefix=b/&revision=1&after=" + next).status());
@@ -242,7 +242,7 @@ class KeyListResourceTest {
         long before = server.revision();
         HttpReply reply = server.delete("/v1/kv" + query);
         assertEquals(400, reply.status(), reply::toString);
-        assertEquals("not-applied", reply.json().get("outcome").asText());
+        assertEquals("not-applied", reply.json().get("outcome").asString());
         assertEquals(400, server.delete("/v1/kv/" + query).status());
         assertEquals(before, server.revision());
     }
@@ -286,7 +286,7 @@ class KeyListResourceTest {
         List<String> names = new ArrayList<>();
         list.get("items")
                 .forEach(item ->
-                        names.add(item.path("prefix").asText(item.path("key").asText())));
+                        names.add(item.path("prefix").asString(item.path("key").asString())));
         return names;
     }
 
@@ -300,7 +300,7 @@ class KeyListResourceTest {
             if (!page.get("more").asBoolean()) {
                 return names;
             }
-            after = "&after=" + page.get("next").asText();
+            after = "&after=" + page.get("next").asString();
         }
     }
 
@@ -338,7 +338,7 @@ class KeyListResourceTest {
         JsonNode found =
                 list("?prefix=s/x&contains=NEEDLE&keys_only").get("items").get(0);
         assertEquals(
-                "{\"größe\": \"a nEEdle in a stack\"}", found.get("excerpt").asText());
+                "{\"größe\": \"a nEEdle in a stack\"}", found.get("excerpt").asString());
         assertFalse(found.has("value"));
         assertEquals("malformed-parameter", server.get("/v1/kv?contains=").problem());
         assertEquals(

@@ -32,7 +32,7 @@ class KeyResourceTest {
         HttpReply first = server.put("/v1/kv/new", "hello");
         assertEquals(201, first.status(), first::toString);
         assertEquals("/v1/kv/new", first.header("Location").orElseThrow());
-        assertEquals("new", first.json().get("key").asText());
+        assertEquals("new", first.json().get("key").asString());
         assertEquals(1, first.json().get("version").asLong());
         assertTrue(first.json().get("created").asBoolean());
         assertFalse(first.json().has("lease"));
@@ -123,7 +123,7 @@ class KeyResourceTest {
         assertEquals("k+b", server.get("/v1/kv/raw/k%2Bb").body());
         assertEquals(
                 "raw/k%2Fb",
-                server.put("/v1/kv/raw/k%252Fb", "").json().get("key").asText());
+                server.put("/v1/kv/raw/k%252Fb", "").json().get("key").asString());
     }
 
     @Test
@@ -132,7 +132,7 @@ class KeyResourceTest {
         assertEquals(201, server.put("/v1/kv/" + longest, "x").status());
         assertEquals(
                 "ä".repeat(512),
-                server.put("/v1/kv/" + longest, "x").json().get("key").asText());
+                server.put("/v1/kv/" + longest, "x").json().get("key").asString());
         assertEquals(400, server.put("/v1/kv/" + longest + "a", "x").status());
         assertEquals(201, server.put("/v1/kv/raw-utf8-ä", "x").status());
         assertEquals("x", server.get("/v1/kv/raw-utf8-%C3%A4").body());
@@ -220,7 +220,7 @@ class KeyResourceTest {
         HttpReply reply = server.get("/v1/kv/any?revision=" + above);
         assertEquals(400, reply.status());
         assertEquals("revision-above-newest", reply.problem());
-        assertEquals("revision", reply.json().get("field").asText());
+        assertEquals("revision", reply.json().get("field").asString());
         HttpReply stale = server.get("/v1/kv/any?consistency=stale&timeout=50ms&revision=" + above);
         assertEquals(503, stale.status());
         assertTrue(stale.header("Retry-After").isPresent());
@@ -252,7 +252,7 @@ class KeyResourceTest {
     void aKeyCanHaveALeaseOfItsOwnAndLosesItWithTheNextPut() {
         HttpReply put = server.put("/v1/kv/own-lease?ttl=30s", "x");
         assertEquals(201, put.status());
-        String lease = put.json().get("lease").textValue();
+        String lease = put.json().get("lease").stringValue(null);
         assertEquals(
                 lease, server.get("/v1/kv/own-lease").header("Parley-Lease").orElseThrow());
         assertEquals(200, server.get("/v1/leases/" + lease).status());
@@ -266,7 +266,7 @@ class KeyResourceTest {
             HttpReply reply = server.put("/v1/kv/no-lease?lease=" + lease, "x");
             assertEquals(409, reply.status(), reply::toString);
             assertEquals("lease-not-found", reply.problem());
-            assertEquals("lease", reply.json().get("field").asText());
+            assertEquals("lease", reply.json().get("field").asString());
         }
     }
 
@@ -295,7 +295,7 @@ class KeyResourceTest {
         long revision = server.revision();
         HttpReply reply = server.put("/v1/kv/parameters?" + query, "x");
         assertEquals(400, reply.status(), reply::toString);
-        assertEquals("not-applied", reply.json().get("outcome").asText());
+        assertEquals("not-applied", reply.json().get("outcome").asString());
         assertTrue(reply.json().has("field"));
         assertEquals(revision, server.revision());
     }
@@ -304,8 +304,8 @@ class KeyResourceTest {
     void aMisspeltParameterIsToldTheNearestOne() {
         HttpReply reply = server.put("/v1/kv/parameters?tl=30s", "x");
         assertEquals("unknown-parameter", reply.problem());
-        assertTrue(reply.json().get("detail").asText().contains("ttl"), reply::toString);
+        assertTrue(reply.json().get("detail").asString().contains("ttl"), reply::toString);
         HttpReply read = server.get("/v1/kv/parameters?consistancy=stale");
-        assertTrue(read.json().get("detail").asText().contains("consistency"), read::toString);
+        assertTrue(read.json().get("detail").asString().contains("consistency"), read::toString);
     }
 }

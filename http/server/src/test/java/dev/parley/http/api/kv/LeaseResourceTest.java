@@ -3,7 +3,6 @@ package dev.parley.http.api.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.message.Durations;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class LeaseResourceTest {
     private static TestServer server;
@@ -29,7 +29,7 @@ class LeaseResourceTest {
     private static String grant(String ttl) {
         HttpReply reply = server.post("/v1/leases", "{\"ttl\":\"" + ttl + "\"}");
         assertEquals(201, reply.status(), reply::toString);
-        String id = reply.json().get("id").textValue();
+        String id = reply.json().get("id").stringValue(null);
         assertEquals("/v1/leases/" + id, reply.header("Location").orElseThrow());
         return id;
     }
@@ -43,15 +43,15 @@ class LeaseResourceTest {
         assertEquals(id, server.get("/v1/kv/leased/b").header("Parley-Lease").orElseThrow());
         assertEquals(
                 id,
-                server.get("/v1/kv?prefix=leased/").json().at("/items/0/lease").textValue());
+                server.get("/v1/kv?prefix=leased/").json().at("/items/0/lease").stringValue(null));
         HttpReply kept = server.post("/v1/leases/" + id + ":keepalive", "");
         assertEquals(200, kept.status());
-        assertEquals(id, kept.json().get("id").textValue());
-        assertEquals("1m", kept.json().get("ttl").textValue());
+        assertEquals(id, kept.json().get("id").stringValue(null));
+        assertEquals("1m", kept.json().get("ttl").stringValue(null));
         JsonNode lease = server.get("/v1/leases/" + id).json();
-        assertEquals("1m", lease.get("ttl").textValue());
+        assertEquals("1m", lease.get("ttl").stringValue(null));
         assertEquals("[\"leased/a\",\"leased/b\"]", lease.get("keys").toString());
-        assertTrue(Durations.parse(lease.get("remaining").textValue()).isPresent());
+        assertTrue(Durations.parse(lease.get("remaining").stringValue(null)).isPresent());
         long before = server.revision();
         HttpReply ended = server.delete("/v1/leases/" + id);
         assertEquals(204, ended.status());
@@ -103,7 +103,7 @@ class LeaseResourceTest {
             assertEquals(2, page.get("items").size());
             assertTrue(page.get("more").asBoolean());
             JsonNode rest = other.get(
-                            "/v1/leases?limit=2&after=" + page.get("next").textValue())
+                            "/v1/leases?limit=2&after=" + page.get("next").stringValue(null))
                     .json();
             assertEquals(1, rest.get("items").size());
             assertTrue(rest.get("next").isNull());

@@ -28,8 +28,8 @@ final class QuotaResourceTest {
     private static void assertExceeded(String quota, HttpReply reply) {
         assertEquals(409, reply.status(), reply::toString);
         assertEquals("quota-exceeded", reply.problem(), reply::toString);
-        assertEquals(quota, reply.json().path("quota").asText());
-        assertEquals("keys", reply.json().path("limit").asText());
+        assertEquals(quota, reply.json().path("quota").asString());
+        assertEquals("keys", reply.json().path("limit").asString());
         assertEquals(1, reply.json().path("max").asInt());
         assertEquals(1, reply.json().path("used").asInt());
     }
@@ -82,7 +82,7 @@ final class QuotaResourceTest {
         assertEquals(429, etcd.status(), etcd::toString);
         assertEquals(
                 "The write would exceed the quota for b/*: 1 of 1 keys are in use.",
-                etcd.json().path("message").asText());
+                etcd.json().path("message").asString());
         SERVER.put("/v1/quotas/b/*", "{\"keys\":0}");
         assertEquals(
                 "quota-exceeded",
@@ -102,6 +102,6 @@ final class QuotaResourceTest {
     void whatIsMalformedIsRefused(String path, String body, String problem) {
         HttpReply refused = SERVER.put(path, body);
         assertEquals(problem, refused.problem(), refused::toString);
-        assertEquals("not-applied", refused.json().path("outcome").asText());
+        assertEquals("not-applied", refused.json().path("outcome").asString());
     }
 }

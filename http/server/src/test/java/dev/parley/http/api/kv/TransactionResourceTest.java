@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.util.stream.Collectors;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class TransactionResourceTest {
     private static TestServer server;
@@ -61,14 +61,14 @@ class TransactionResourceTest {
         assertEquals(7, results.size());
         assertEquals(before + 1, results.at("/0/put/revision").asLong());
         assertTrue(results.at("/0/put/created").asBoolean());
-        assertEquals("t/c", results.at("/0/put/key").asText());
+        assertEquals("t/c", results.at("/0/put/key").asString());
         assertEquals(1, results.at("/0/put/version").asLong());
-        assertEquals("3", results.at("/1/get/item/value").asText());
-        assertEquals("text/x", results.at("/1/get/item/content_type").asText());
+        assertEquals("3", results.at("/1/get/item/value").asString());
+        assertEquals("text/x", results.at("/1/get/item/content_type").asString());
         assertTrue(results.at("/2/get/item").isNull());
         assertEquals(1, results.at("/3/delete/deleted").asLong());
         assertEquals(0, results.at("/4/delete/deleted").asLong());
-        assertEquals("t/b", results.at("/5/range/items/0/key").asText());
+        assertEquals("t/b", results.at("/5/range/items/0/key").asString());
         assertTrue(results.at("/5/range/more").asBoolean());
         assertEquals(2, results.at("/6/range/items").size());
         assertFalse(results.at("/6/range/more").asBoolean());
@@ -125,7 +125,7 @@ class TransactionResourceTest {
     @Test
     void valuesOfAnAnswerComeAsBase64WhenWanted() {
         HttpReply reply = server.post("/v1/txn?base64=true", "{\"success\":[{\"get\":{\"key\":\"t/a\"}}]}");
-        assertEquals("MQ==", reply.json().at("/results/0/get/item/value_base64").asText());
+        assertEquals("MQ==", reply.json().at("/results/0/get/item/value_base64").asString());
     }
 
     @ParameterizedTest
@@ -168,10 +168,10 @@ class TransactionResourceTest {
         long before = server.revision();
         HttpReply reply = send(json);
         assertEquals(400, reply.status(), reply::toString);
-        assertEquals(field, reply.json().path("field").asText(), reply::toString);
-        assertEquals("not-applied", reply.json().get("outcome").asText());
+        assertEquals(field, reply.json().path("field").asString(), reply::toString);
+        assertEquals("not-applied", reply.json().get("outcome").asString());
         if (hint != null) {
-            assertTrue(reply.json().get("detail").asText().contains(hint), reply::toString);
+            assertTrue(reply.json().get("detail").asString().contains(hint), reply::toString);
         }
         assertEquals(before, server.revision());
     }
@@ -191,7 +191,7 @@ class TransactionResourceTest {
     void moreThan400000PartsAreRefusedBeforeTheyTakeTheHeap() {
         HttpReply reply = send("{'success':[" + "{},".repeat(200_000) + "{}]}");
         assertEquals("malformed-json", reply.problem());
-        String detail = reply.json().get("detail").asText();
+        String detail = reply.json().get("detail").asString();
         assertTrue(detail.startsWith("Token count (400001) exceeds the maximum allowed (400000)"), detail);
     }
 
@@ -212,7 +212,7 @@ class TransactionResourceTest {
     void aKeyMayBeWrittenOnlyOnce(String operations) {
         HttpReply reply = send("{'success':[" + operations + "]}");
         assertEquals(400, reply.status(), reply::toString);
-        assertEquals("/success/1", reply.json().get("field").asText());
+        assertEquals("/success/1", reply.json().get("field").asString());
         assertEquals(400, send("{'failure':[" + operations + "]}").status());
     }
 
@@ -224,7 +224,7 @@ class TransactionResourceTest {
         long before = server.revision();
         HttpReply reply = send("{'success':[{'delete':" + range + "}]}");
         assertEquals(400, reply.status(), reply::toString);
-        assertEquals(field, reply.json().get("field").asText());
+        assertEquals(field, reply.json().get("field").asString());
         assertEquals(before, server.revision());
     }
 
@@ -238,7 +238,7 @@ class TransactionResourceTest {
                 "{|Unexpected end-of-input: expected close marker for Object (line 1, column 2)."
             })
     void whatIsWrongWithTheJsonIsSaidWithoutTheParsersOwnWords(String body, String detail) {
-        assertEquals(detail, send(body).json().get("detail").asText());
+        assertEquals(detail, send(body).json().get("detail").asString());
     }
 
     @Test
@@ -251,7 +251,7 @@ class TransactionResourceTest {
         assertEquals(200, send(puts(128)).status());
         HttpReply reply = send(puts(129));
         assertEquals(400, reply.status());
-        assertEquals("/success", reply.json().get("field").asText());
+        assertEquals("/success", reply.json().get("field").asString());
     }
 
     private static String puts(int count) {
@@ -273,7 +273,7 @@ class TransactionResourceTest {
     void aValueThatIsTooLargeIsNotTaken() {
         HttpReply reply = send("{'success':[{'put':{'key':'t/big','value':'" + "x".repeat(1_000_001) + "'}}]}");
         assertEquals(413, reply.status());
-        assertEquals("/success/0/put/value", reply.json().get("field").asText());
+        assertEquals("/success/0/put/value", reply.json().get("field").asString());
     }
 
     @Test
@@ -307,7 +307,7 @@ class TransactionResourceTest {
         HttpReply reply = send("{}", "Content-Type: " + type);
         assertEquals(415, reply.status());
         assertEquals("unsupported-type", reply.problem());
-        assertEquals("Content-Type", reply.json().get("field").asText());
+        assertEquals("Content-Type", reply.json().get("field").asString());
         assertEquals(400, send("{'nope':1", "Content-Type: " + type).status());
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.merkle.Hash;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class LedgerResourceTest {
     private static final String ENTRIES = "/v1/ledgers/orders/entries";
@@ -68,7 +68,7 @@ class LedgerResourceTest {
                 ENTRIES, body("{'key':'b','value_base64':'/w==','metadata':{'by':[1,{'x':null}]},'stamp':40}"));
         assertEquals(201, reply.status(), reply::toString);
         JsonNode json = reply.json();
-        assertEquals("orders", json.get("context").asText());
+        assertEquals("orders", json.get("context").asString());
         assertEquals(2, json.get("sequence").asLong());
         assertEquals(41, json.get("stamp").asLong());
         assertEquals(2, json.get("revision").asLong());
@@ -77,11 +77,11 @@ class LedgerResourceTest {
 
         JsonNode entry = ok(ENTRIES + "/2");
         assertEquals(json.get("hash"), entry.get("hash"));
-        assertEquals("/w==", entry.get("value_base64").asText());
+        assertEquals("/w==", entry.get("value_base64").asString());
         assertEquals(body("{'by':[1,{'x':null}]}"), entry.get("metadata").toString());
-        assertEquals("b", entry.get("key").asText());
-        assertEquals("me", ok(ENTRIES + "/1").get("author").asText());
-        assertEquals("MQ==", ok(ENTRIES + "/1?base64").get("value_base64").asText());
+        assertEquals("b", entry.get("key").asString());
+        assertEquals("me", ok(ENTRIES + "/1").get("author").asString());
+        assertEquals("MQ==", ok(ENTRIES + "/1?base64").get("value_base64").asString());
     }
 
     @Test
@@ -103,7 +103,7 @@ class LedgerResourceTest {
 
     private static List<String> values(JsonNode page) {
         List<String> values = new ArrayList<>();
-        page.get("items").forEach(item -> values.add(item.get("value").asText()));
+        page.get("items").forEach(item -> values.add(item.get("value").asString()));
         return values;
     }
 
@@ -114,12 +114,12 @@ class LedgerResourceTest {
             server.post("/v1/ledgers/" + name + "/entries", body("{'key':'k','value':''}"));
         }
         JsonNode page = ok("/v1/ledgers?limit=2");
-        assertEquals("a", page.at("/items/0/context").asText());
+        assertEquals("a", page.at("/items/0/context").asString());
         assertEquals(1, page.at("/items/0/last_sequence").asLong());
         assertTrue(page.get("more").asBoolean());
-        JsonNode rest = ok("/v1/ledgers?after=" + page.get("next").asText());
+        JsonNode rest = ok("/v1/ledgers?after=" + page.get("next").asString());
         assertEquals(1, rest.get("items").size());
-        assertEquals("c", rest.at("/items/0/context").asText());
+        assertEquals("c", rest.at("/items/0/context").asString());
     }
 
     @Test
@@ -132,7 +132,7 @@ class LedgerResourceTest {
                 assertTrue(reply.header("Allow").orElse("").contains("GET"));
             }
         }
-        assertEquals("1", ok(ENTRIES + "/1").get("value").asText());
+        assertEquals("1", ok(ENTRIES + "/1").get("value").asString());
     }
 
     @Test
@@ -146,13 +146,13 @@ class LedgerResourceTest {
         for (int i = 1; i <= 6; i++) {
             JsonNode proof = ok(ENTRIES + "/" + i + "/proof");
             Hash leaf = new Hasher()
-                    .leaf(HexFormat.of().parseHex(proof.get("content").asText()));
-            assertEquals(leaf.hex(), proof.get("leaf").asText());
+                    .leaf(HexFormat.of().parseHex(proof.get("content").asString()));
+            assertEquals(leaf.hex(), proof.get("leaf").asString());
             assertEquals(ok(ENTRIES + "/" + i).get("hash"), proof.get("leaf"));
             assertEquals(root.get("root"), proof.get("root"));
             List<Hash> path = new ArrayList<>();
-            proof.get("path").forEach(hash -> path.add(Hash.ofHex(hash.asText())));
-            Hash top = Hash.ofHex(root.get("root").asText());
+            proof.get("path").forEach(hash -> path.add(Hash.ofHex(hash.asString(""))));
+            Hash top = Hash.ofHex(root.get("root").asString());
             assertTrue(Verifier.includes(top, 6, proof.get("index").asLong(), leaf, path));
         }
     }
@@ -181,7 +181,7 @@ class LedgerResourceTest {
     void whatIsWrongIsNamedAndChangesNothing(String method, String target, String body, int status, String problem) {
         HttpReply reply = server.send(method, target, body == null ? "" : body(body));
         assertEquals(status, reply.status(), reply::toString);
-        assertEquals("urn:parley:problem:" + problem, reply.json().get("type").asText());
+        assertEquals("urn:parley:problem:" + problem, reply.json().get("type").asString());
         assertEquals(0, server.revision());
         assertEquals(0, ok("/v1/ledgers/x/root").get("count").asLong());
     }
@@ -216,7 +216,7 @@ class LedgerResourceTest {
         assertEquals(0, load("copy", archive).json().get("restored").asLong());
         HttpReply refused = server.send("PUT", "/v1/ledgers/copy/snapshot?fail_if_exists=true", archive);
         assertEquals(409, refused.status(), refused::toString);
-        assertEquals("urn:parley:problem:name-taken", refused.json().get("type").asText());
+        assertEquals("urn:parley:problem:name-taken", refused.json().get("type").asString());
     }
 
     @Test
@@ -324,7 +324,7 @@ class LedgerResourceTest {
                             ok("/v1/watches").at("/items/0/delivered_revision").asLong() == 2);
             JsonNode listed = ok("/v1/watches");
             assertEquals(1, listed.get("count").asLong());
-            assertEquals("sse", listed.at("/items/0/kind").asText());
+            assertEquals("sse", listed.at("/items/0/kind").asString());
             assertEquals(
                     body("{'ledger':'orders','key':'a'}"),
                     listed.at("/items/0/range").toString());
@@ -351,7 +351,7 @@ class LedgerResourceTest {
         append("a", "2");
         HttpReply reply = server.get("/v1/ledgers/orders/watch?from=2", "Accept: application/json");
         assertEquals(200, reply.status(), reply::toString);
-        assertEquals("2", reply.json().at("/events/0/value").asText());
+        assertEquals("2", reply.json().at("/events/0/value").asString());
         assertEquals(3, reply.json().get("next").asLong());
         HttpReply nothing = server.get("/v1/ledgers/orders/watch?from=3&wait=1ms", "Accept: application/json");
         assertEquals(0, nothing.json().get("events").size());

@@ -3,7 +3,6 @@ package dev.parley.http.api.lock;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;
@@ -12,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class ElectionResourceTest {
     private static TestServer server;
@@ -36,27 +36,27 @@ class ElectionResourceTest {
         HttpReply elected = stand("e", "a", ",\"value\":\"http://a\"");
         assertEquals(201, elected.status(), elected::toString);
         long token = elected.json().get("token").asLong();
-        assertEquals("http://a", elected.json().get("value").asText());
-        assertEquals("a", elected.json().get("candidate").asText());
+        assertEquals("http://a", elected.json().get("value").asString());
+        assertEquals("a", elected.json().get("candidate").asString());
         HttpReply other = stand("e", "b", "");
         assertEquals("lock-held", other.problem());
-        assertEquals("a", other.json().at("/holders/0/candidate").asText());
+        assertEquals("a", other.json().at("/holders/0/candidate").asString());
         assertEquals(
                 "http://a",
-                server.get("/v1/elections/e").json().at("/leader/value").asText());
+                server.get("/v1/elections/e").json().at("/leader/value").asString());
         String path = "/v1/elections/e/holders/" + token;
         HttpReply changed = server.put(path + "/value", "{\"value\":\"http://a2\"}");
         assertEquals(200, changed.status(), changed::toString);
         assertEquals(token, changed.json().get("token").asLong());
         assertEquals(
                 "http://a2",
-                server.get("/v1/elections/e").json().at("/leader/value").asText());
+                server.get("/v1/elections/e").json().at("/leader/value").asString());
         assertEquals(
                 200,
                 server.put(path + "/value", "plain", "Content-Type: text/plain").status());
         assertEquals(
                 "plain",
-                server.get("/v1/elections/e").json().at("/leader/value").asText());
+                server.get("/v1/elections/e").json().at("/leader/value").asString());
         assertEquals(413, server.put(path + "/value", "x".repeat(5_000)).status());
         assertEquals(
                 201,
@@ -83,12 +83,12 @@ class ElectionResourceTest {
                 server.get("/v1/elections/next")
                         .json()
                         .at("/waiting/0/candidate")
-                        .asText());
+                        .asString());
         try (SseClient watcher = SseClient.open(server, "/v1/elections/next/watch")) {
-            assertEquals("b", watcher.next().data().at("/waiting/0/candidate").asText());
+            assertEquals("b", watcher.next().data().at("/waiting/0/candidate").asString());
         }
         assertEquals(204, server.delete("/v1/elections/next/holders/" + token).status());
-        assertEquals("I am b", next.join().json().get("value").asText());
+        assertEquals("I am b", next.join().json().get("value").asString());
     }
 
     @Test
@@ -99,11 +99,11 @@ class ElectionResourceTest {
             HttpReply elected = stand("watched", "a", ",\"value\":\"1\"");
             long token = elected.json().get("token").asLong();
             SseClient.Message leader = watcher.next();
-            assertEquals("a", leader.data().at("/leader/candidate").asText());
+            assertEquals("a", leader.data().at("/leader/candidate").asString());
             assertEquals(token, leader.data().at("/leader/token").asLong());
             assertEquals(Long.toString(leader.revision()), leader.id());
             server.put("/v1/elections/watched/holders/" + token + "/value", "2");
-            assertEquals("2", watcher.next().data().at("/leader/value").asText());
+            assertEquals("2", watcher.next().data().at("/leader/value").asString());
             server.delete("/v1/elections/watched/holders/" + token);
             assertTrue(watcher.next().data().get("leader").isNull());
         }

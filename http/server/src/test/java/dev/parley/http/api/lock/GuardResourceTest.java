@@ -36,7 +36,7 @@ class GuardResourceTest {
     private static void assertProblem(int status, String name, HttpReply reply) {
         assertEquals(status, reply.status(), reply::toString);
         assertEquals(name, reply.problem(), reply::toString);
-        assertEquals("not-applied", reply.json().get("outcome").asText());
+        assertEquals("not-applied", reply.json().get("outcome").asString());
     }
 
     @Test
@@ -63,7 +63,7 @@ class GuardResourceTest {
         HttpReply first = server.post("/v1/locks/l", "{\"owner\":\"paused\",\"ttl\":\"1h\"}");
         String old = "Parley-Fence: l:" + first.json().get("token").asLong();
         assertEquals(200, server.put("/v1/kv/g/a", "1", old).status());
-        server.delete("/v1/leases/" + first.json().get("lease").textValue());
+        server.delete("/v1/leases/" + first.json().get("lease").stringValue(null));
         long token = acquire();
         assertProblem(409, "fenced", server.put("/v1/kv/g/a", "2", old));
         assertProblem(428, "guarded", server.put("/v1/kv/g/a", "2"));
@@ -75,7 +75,7 @@ class GuardResourceTest {
     @Test
     void everyWayToWriteIsGuarded() {
         HttpReply lease = server.post("/v1/leases", "{\"ttl\":\"1h\"}");
-        String id = lease.json().get("id").textValue();
+        String id = lease.json().get("id").stringValue(null);
         String fence = "Parley-Fence: l:" + acquire();
         assertEquals(200, server.put("/v1/kv/g/a?lease=" + id, "1", fence).status());
         long before = server.revision();

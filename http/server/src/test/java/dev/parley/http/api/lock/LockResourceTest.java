@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class LockResourceTest {
     private static TestServer server;
@@ -43,7 +43,7 @@ class LockResourceTest {
     }
 
     private static String lease() {
-        return server.post("/v1/leases", "{\"ttl\":\"1h\"}").json().get("id").textValue();
+        return server.post("/v1/leases", "{\"ttl\":\"1h\"}").json().get("id").stringValue(null);
     }
 
     private static String ask(String owner, String lease, String more) {
@@ -79,7 +79,7 @@ class LockResourceTest {
         String wait = ",\"wait\":\"5m\"";
         HttpReply queued = server.post(path, ask("first", first, wait), "Prefer: respond-async");
         assertEquals(202, queued.status());
-        assertEquals(first, queued.json().get("lease").textValue());
+        assertEquals(first, queued.json().get("lease").stringValue(null));
         server.post(path, ask("second", lease(), wait), "Prefer: respond-async");
         assertEquals(
                 202,
@@ -110,7 +110,7 @@ class LockResourceTest {
     private static void assertProblem(int status, String name, HttpReply reply) {
         assertEquals(status, reply.status(), reply::toString);
         assertEquals(name, reply.problem(), reply::toString);
-        assertEquals("not-applied", reply.json().get("outcome").asText());
+        assertEquals("not-applied", reply.json().get("outcome").asString());
         assertTrue(reply.revision() > 0);
     }
 
@@ -131,7 +131,7 @@ class LockResourceTest {
         assertEquals(200, again.status());
         assertEquals(token, again.json().get("token").asLong());
         JsonNode shown = server.get("/v1/locks/plain").json();
-        assertEquals("me", shown.at("/holders/0/owner").asText());
+        assertEquals("me", shown.at("/holders/0/owner").asString());
         assertEquals(token, shown.at("/holders/0/token").asLong());
         assertEquals(0, shown.get("waiting").size());
         assertProblem(409, "not-holder", release("plain", token + 1));
@@ -154,7 +154,7 @@ class LockResourceTest {
         long token = token(acquire("try", "a", lease(), ""));
         HttpReply refused = acquire("try", "b", lease(), "");
         assertProblem(409, "lock-held", refused);
-        assertEquals("a", refused.json().at("/holders/0/owner").asText());
+        assertEquals("a", refused.json().at("/holders/0/owner").asString());
         assertEquals(token, refused.json().at("/holders/0/token").asLong());
         assertEquals(0, refused.json().get("waiting").size());
     }
@@ -184,7 +184,7 @@ class LockResourceTest {
             assertFalse(waiting.get(i).isDone());
             assertEquals(204, release("fair", former).status());
             HttpReply granted = waiting.get(i).join();
-            assertEquals("o" + i, granted.json().get("owner").asText());
+            assertEquals("o" + i, granted.json().get("owner").asString());
             assertTrue(token(granted) > former, "tokens grow");
             former = token(granted);
         }
@@ -264,7 +264,7 @@ class LockResourceTest {
     void aTtlMakesALeaseForTheLockThatEndsWithIt() {
         HttpReply granted = server.post("/v1/locks/own", "{\"owner\":\"a\",\"ttl\":\"30s\"}");
         long token = token(granted);
-        String lease = granted.json().get("lease").textValue();
+        String lease = granted.json().get("lease").stringValue(null);
         assertEquals(200, server.post("/v1/leases/" + lease + ":keepalive", "").status());
         assertEquals(204, release("own", token).status());
         assertProblem(404, "no-such-lease", server.post("/v1/leases/" + lease + ":keepalive", ""));
@@ -295,7 +295,7 @@ class LockResourceTest {
         assertFalse(waiting.isDone());
         long released = System.nanoTime();
         release("outlives", token);
-        String lease = waiting.join().json().get("lease").textValue();
+        String lease = waiting.join().json().get("lease").stringValue(null);
         await(() -> server.get("/v1/leases/" + lease).status() == 404);
         assertTrue(System.nanoTime() - released >= 3_600_000_000L, "the whole ttl begins with the grant");
     }
@@ -311,15 +311,15 @@ class LockResourceTest {
         awaitWaiting("/v1/locks/rw", 2);
         assertEquals(
                 "shared",
-                server.get("/v1/locks/rw").json().at("/waiting/1/mode").asText());
+                server.get("/v1/locks/rw").json().at("/waiting/1/mode").asString());
         release("rw", one);
         assertFalse(writer.isDone());
         release("rw", two);
         long alone = token(writer.join());
-        assertEquals("exclusive", writer.join().json().get("mode").asText());
+        assertEquals("exclusive", writer.join().json().get("mode").asString());
         assertFalse(reader.isDone());
         release("rw", alone);
-        assertEquals("shared", reader.join().json().get("mode").asText());
+        assertEquals("shared", reader.join().json().get("mode").asString());
     }
 
     @Test
@@ -369,7 +369,7 @@ class LockResourceTest {
     void aMalformedRequestIsRefused(String body) {
         HttpReply reply = server.post("/v1/locks/malformed", body);
         assertEquals(400, reply.status(), reply::toString);
-        assertEquals("not-applied", reply.json().get("outcome").asText());
+        assertEquals("not-applied", reply.json().get("outcome").asString());
     }
 
     @Test
@@ -381,7 +381,7 @@ class LockResourceTest {
         assertEquals(405, server.put("/v1/locks/a", body).status());
         assertProblem(409, "lease-not-found", acquire("none", "a", "999999", ""));
         assertEquals(
-                "/lease", acquire("none", "a", "999999", "").json().get("field").asText());
+                "/lease", acquire("none", "a", "999999", "").json().get("field").asString());
         assertProblem(409, "lease-not-found", acquire("none", "a", "unheard-of", ""));
         assertProblem(409, "not-holder", server.delete("/v1/locks/none/holders/x"));
         assertProblem(409, "not-holder", release("none", 1));
@@ -405,19 +405,19 @@ class LockResourceTest {
 
         JsonNode first = server.get("/v1/locks?after=list&limit=1").json();
         JsonNode lock = first.get("items").get(0);
-        assertEquals("list-a", lock.get("name").textValue());
+        assertEquals("list-a", lock.get("name").stringValue(null));
         assertEquals(token, lock.get("holders").get(0).get("token").asLong());
-        assertTrue(lock.get("holders").get(0).get("since").textValue().endsWith("Z"));
-        assertEquals("list-a", first.get("next").textValue());
+        assertTrue(lock.get("holders").get(0).get("since").stringValue(null).endsWith("Z"));
+        assertEquals("list-a", first.get("next").stringValue(null));
         JsonNode second = server.get("/v1/locks?after=list-a&limit=1").json();
-        assertEquals("list-b", second.get("items").get(0).get("name").textValue());
+        assertEquals("list-b", second.get("items").get(0).get("name").stringValue(null));
 
         JsonNode semaphore =
                 server.get("/v1/semaphores?after=list").json().get("items").get(0);
         assertEquals(2, semaphore.get("limit").asInt());
         JsonNode election =
                 server.get("/v1/elections?after=list").json().get("items").get(0);
-        assertEquals("di", election.get("leader").get("candidate").textValue());
+        assertEquals("di", election.get("leader").get("candidate").stringValue(null));
         assertEquals(400, server.get("/v1/locks?after=%2F").status());
     }
 }

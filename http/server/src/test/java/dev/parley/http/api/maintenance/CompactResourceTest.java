@@ -34,9 +34,9 @@ class CompactResourceTest {
 
     private void assertGone(HttpReply reply, long compacted, String field) {
         assertEquals(410, reply.status(), reply::toString);
-        assertEquals("urn:parley:problem:compacted", reply.json().get("type").asText());
+        assertEquals("urn:parley:problem:compacted", reply.json().get("type").asString());
         assertEquals(compacted, reply.json().get("compacted_revision").asLong());
-        assertEquals(field, reply.json().get("field").asText());
+        assertEquals(field, reply.json().get("field").asString());
     }
 
     @Test
@@ -61,9 +61,9 @@ class CompactResourceTest {
         assertEquals(400, reply.status(), reply::toString);
         assertEquals(
                 "urn:parley:problem:revision-above-newest",
-                reply.json().get("type").asText());
-        assertEquals("/revision", reply.json().get("field").asText());
-        assertEquals("not-applied", reply.json().get("outcome").asText());
+                reply.json().get("type").asString());
+        assertEquals("/revision", reply.json().get("field").asString());
+        assertEquals("not-applied", reply.json().get("outcome").asString());
         assertEquals(200, server.get("/v1/kv/k1?revision=1").status());
     }
 
@@ -106,7 +106,7 @@ class CompactResourceTest {
 
     @Test
     void thePagesOfAListWhoseSnapshotIsGoneEnd() {
-        String next = server.get("/v1/kv?limit=1").json().get("next").asText();
+        String next = server.get("/v1/kv?limit=1").json().get("next").asString();
         server.put("/v1/kv/k0", "later");
         compact(7);
         assertGone(server.get("/v1/kv?limit=1&after=" + next), 7, "revision");

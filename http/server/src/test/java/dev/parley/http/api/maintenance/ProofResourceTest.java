@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.merkle.Hash;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class ProofResourceTest {
     private TestServer server;
@@ -44,12 +44,12 @@ class ProofResourceTest {
 
     private static List<Hash> path(JsonNode proof) {
         List<Hash> path = new ArrayList<>();
-        proof.get("path").forEach(hash -> path.add(Hash.ofHex(hash.asText())));
+        proof.get("path").forEach(hash -> path.add(Hash.ofHex(hash.asString(""))));
         return path;
     }
 
     private static Hash hash(JsonNode node, String field) {
-        return Hash.ofHex(node.get(field).asText());
+        return Hash.ofHex(node.get(field).asString(""));
     }
 
     @Test
@@ -76,7 +76,7 @@ class ProofResourceTest {
                 assertEquals(revision, proof.get("revision").asLong());
                 assertEquals(of, proof.get("of").asLong());
                 assertEquals(root.get("root"), proof.get("root"));
-                byte[] content = HexFormat.of().parseHex(proof.get("content").asText());
+                byte[] content = HexFormat.of().parseHex(proof.get("content").asString());
                 assertEquals(new Hasher().leaf(content), hash(proof, "leaf"));
                 assertTrue(Verifier.includes(
                         hash(root, "root"),
@@ -108,7 +108,7 @@ class ProofResourceTest {
     void theDigestIsThatOfTheLiveState() {
         JsonNode before = ok("/v1/digest");
         assertEquals(6, before.get("revision").asLong());
-        assertEquals(64, before.get("digest").asText().length());
+        assertEquals(64, before.get("digest").asString().length());
         server.put("/v1/kv/more", "x");
         assertNotEquals(before.get("digest"), ok("/v1/digest").get("digest"));
         server.delete("/v1/kv/more");
@@ -148,7 +148,7 @@ class ProofResourceTest {
     void whatCannotBeProvenIsRefusedAndTheFieldNamed(String target, int status, String field) {
         HttpReply reply = server.get(target);
         assertEquals(status, reply.status(), reply::toString);
-        assertEquals(field, reply.json().get("field").asText());
+        assertEquals(field, reply.json().get("field").asString());
     }
 
     @Test

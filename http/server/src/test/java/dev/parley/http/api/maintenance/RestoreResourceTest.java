@@ -49,7 +49,7 @@ class RestoreResourceTest {
         assertEquals(404, server.get("/v1/kv/p/c").status());
         assertEquals(
                 "ann",
-                server.get("/v1/history/p/a").json().at("/items/0/author").asText());
+                server.get("/v1/history/p/a").json().at("/items/0/author").asString());
     }
 
     @Test
@@ -95,12 +95,12 @@ class RestoreResourceTest {
         server.put("/v1/kv/p/a", "1");
         server.put("/v1/kv/p/a", "2");
         assertEquals(400, restore("p/", 3).status());
-        assertEquals("/revision", restore("p/", 3).json().get("field").asText());
+        assertEquals("/revision", restore("p/", 3).json().get("field").asString());
         server.post("/v1/compact", "{\"revision\":2}");
         HttpReply gone = restore("p/", 1, "Idempotency-Key: gone");
         assertEquals(410, gone.status());
         assertEquals(2, gone.json().get("compacted_revision").asLong());
-        assertEquals("not-applied", gone.json().get("outcome").asText());
+        assertEquals("not-applied", gone.json().get("outcome").asString());
         HttpReply again = restore("p/", 1, "Idempotency-Key: gone");
         assertEquals(410, again.status());
         assertEquals("true", again.header("Idempotent-Replay").orElse(""));

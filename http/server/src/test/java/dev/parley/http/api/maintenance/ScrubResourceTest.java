@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
@@ -42,6 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class ScrubResourceTest {
     @TempDir
@@ -115,7 +115,7 @@ class ScrubResourceTest {
         assertEquals(2, run.get("files").asInt(), run::toString);
         assertTrue(run.get("bytes").asLong() > 64 << 10, run::toString);
         assertEquals(0, run.get("damaged").size());
-        assertEquals("matches", run.get("digest").asText());
+        assertEquals("matches", run.get("digest").asString());
     }
 
     private void damage() throws IOException {
@@ -130,7 +130,7 @@ class ScrubResourceTest {
         damage();
         JsonNode damaged = scrub().get("damaged");
         assertEquals(1, damaged.size(), damaged::toString);
-        assertEquals("1.table", damaged.at("/0/file").asText());
+        assertEquals("1.table", damaged.at("/0/file").asString());
         assertEquals(0, damaged.at("/0/page").asInt(-1));
         assertFalse(damaged.at("/0/repaired").asBoolean(true));
     }

@@ -1,20 +1,18 @@
 package dev.parley.http.api.openapi;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonMetaSchema;
-import com.networknt.schema.JsonNodePath;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.NonValidationKeyword;
-import com.networknt.schema.PathType;
-import com.networknt.schema.SchemaValidatorsConfig;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.dialect.Dialects;
+import com.networknt.schema.keyword.NonValidationKeyword;
+import com.networknt.schema.path.NodePath;
+import com.networknt.schema.path.PathType;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.RoutePaths;
 import dev.parley.http.server.TestServer;
-import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,13 +24,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Holds a request and its answer against the description of the API. That is read once in each process, and a schema is compiled when an
  * answer first needs it.
  */
 public final class DescribedExchange {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new JsonMapper(JsonLimits.factory().build());
 
     /** The headers that an operation describes, if it has them. */
     private static final Pattern OF_OPERATIONS =
@@ -48,13 +51,8 @@ public final class DescribedExchange {
     private static final List<Route> ROUTES = TestServer.routes();
     private static final RoutePaths PATHS = new RoutePaths(ROUTES);
     private static final JsonNode DOCUMENT = closed(new ApiDescription().document("test", ROUTES));
-    private static final JsonSchema WHOLE = dialect()
-            .getSchema(
-                    DOCUMENT,
-                    SchemaValidatorsConfig.builder()
-                            .formatAssertionsEnabled(true)
-                            .build());
-    private static final Map<String, JsonSchema> SCHEMAS = new ConcurrentHashMap<>();
+    private static final Schema WHOLE = registry().getSchema(DOCUMENT);
+    private static final Map<String, Schema> SCHEMAS = new ConcurrentHashMap<>();
 
     private final JsonNode operation;
     private final String pointer;
@@ -67,19 +65,18 @@ public final class DescribedExchange {
     }
 
     /** JSON Schema, for a document that has more than schemas. */
-    private static JsonSchemaFactory dialect() {
-        JsonMetaSchema lenient = JsonMetaSchema.builder(JsonMetaSchema.getV202012())
+    private static SchemaRegistry registry() {
+        Dialect lenient = Dialect.builder(Dialects.getDraft202012())
                 .unknownKeywordFactory((name, context) -> new NonValidationKeyword(name))
                 .build();
-        return JsonSchemaFactory.builder()
-                .defaultMetaSchemaIri(lenient.getIri())
-                .metaSchema(lenient)
-                .build();
+        var config =
+                SchemaRegistryConfig.builder().formatAssertionsEnabled(true).build();
+        return SchemaRegistry.withDialect(lenient, registry -> registry.schemaRegistryConfig(config));
     }
 
     /** Refuses fields that a schema does not name, although clients have to expect new ones. */
     private static JsonNode closed(JsonNode schema) {
-        if (schema.has("properties") && schema.path("type").isTextual() && !schema.has("additionalProperties")) {
+        if (schema.has("properties") && schema.path("type").isString() && !schema.has("additionalProperties")) {
             ((ObjectNode) schema).put("additionalProperties", false);
         }
         schema.forEach(DescribedExchange::closed);
@@ -129,7 +126,7 @@ public final class DescribedExchange {
         Map<String, JsonNode> described = new HashMap<>();
         for (JsonNode parameter : operation.path("parameters")) {
             JsonNode whole = resolved(parameter);
-            described.put(whole.get("in").asText() + " " + whole.get("name").asText(), whole.get("schema"));
+            described.put(whole.get("in").asString() + " " + whole.get("name").asString(), whole.get("schema"));
         }
         for (String parameter : query.isEmpty() ? new String[0] : query.split("&")) {
             String[] nameAndValue = parameter.split("=", 2);
@@ -152,14 +149,14 @@ public final class DescribedExchange {
     }
 
     private static JsonNode resolved(JsonNode node) {
-        return node.has("$ref") ? DOCUMENT.at(node.get("$ref").asText().substring(1)) : node;
+        return node.has("$ref") ? DOCUMENT.at(node.get("$ref").asString().substring(1)) : node;
     }
 
     private static boolean allows(JsonNode schema, String text) {
-        return switch (schema.path("type").asText()) {
+        return switch (schema.path("type").asString()) {
             case "integer" -> text.matches("[0-9]+");
             case "boolean" -> text.matches("(true|false)?");
-            default -> text.matches(schema.path("pattern").asText("(?s).*"));
+            default -> text.matches(schema.path("pattern").asString("(?s).*"));
         };
     }
 
@@ -222,17 +219,17 @@ public final class DescribedExchange {
         JsonNode value;
         try {
             value = JSON.readTree(json);
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             faults.add("malformed JSON");
             return;
         }
         SCHEMAS.computeIfAbsent(content + "/schema", DescribedExchange::compile)
                 .validate(value)
-                .forEach(fault -> faults.add(fault.getMessage()));
+                .forEach(fault -> faults.add(fault.toString()));
     }
 
-    private static JsonSchema compile(String pointer) {
-        JsonNodePath path = new JsonNodePath(PathType.JSON_POINTER);
+    private static Schema compile(String pointer) {
+        NodePath path = new NodePath(PathType.JSON_POINTER);
         for (String name : pointer.substring(1).split("/")) {
             path = path.append(name.replace("~1", "/"));
         }

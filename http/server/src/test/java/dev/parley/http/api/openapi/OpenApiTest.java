@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SchemaId;
+import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.dialect.DialectId;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.ProcessHost;
 import dev.parley.coordination.process.kind.InstalledKinds;
@@ -45,11 +44,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
 
 /** Compares the description of the API with the routes and with the parameters that they take, and sends its examples. */
 @ExtendWith(LockedWaitCheck.class)
 class OpenApiTest {
-    private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
+    private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
     private static final Pattern KNOWN = Pattern.compile("valid parameters are (.*)\\.$");
     private static final String UNKNOWN = "z".repeat(40); // far from every name, so the answer lists them all
 
@@ -154,23 +154,23 @@ class OpenApiTest {
     void noSchemaHasTheNameOfAnotherOnesConstructor() {
         JsonNode schemas = document.at("/components/schemas");
         assertFalse(schemas.isEmpty());
-        schemas.fieldNames()
-                .forEachRemaining(name -> assertFalse(schemas.path("New" + name).has("properties"), name));
+        schemas.propertyNames()
+                .forEach(name -> assertFalse(schemas.path("New" + name).has("properties"), name));
     }
 
     @Test
     void theFirstServerIsTheAddressThatTheClientUsed() {
-        assertTrue(document.at("/servers/0/url").asText().matches("http://(localhost|127.0.0.1)(:\\d+)?"));
+        assertTrue(document.at("/servers/0/url").asString().matches("http://(localhost|127.0.0.1)(:\\d+)?"));
         JsonNode proxied =
                 server.get("/v1/openapi.json", "X-Forwarded-Proto: https").json();
-        assertTrue(proxied.at("/servers/0/url").asText().startsWith("https://"));
+        assertTrue(proxied.at("/servers/0/url").asString().startsWith("https://"));
     }
 
     @Test
     void aGeneratedClientCanPollFromARevision() {
         assertEquals(
                 "integer",
-                document.at("/components/parameters/from/schema/type").asText());
+                document.at("/components/parameters/from/schema/type").asString());
         for (String watch : List.of("/v1/watch?key=none&", "/v1/config-watch?path=none&")) {
             assertTrue(server.get(watch + "wait=0s").json().has("next"));
             assertTrue(server.get(watch + "wait=0s", "Accept: */*").json().has("next"));
@@ -182,17 +182,17 @@ class OpenApiTest {
 
     @Test
     void theDocumentIsWhole() {
-        assertEquals("3.1.0", document.get("openapi").asText());
-        for (String reference : document.findValuesAsText("$ref")) {
+        assertEquals("3.1.0", document.get("openapi").asString());
+        for (String reference : document.findValuesAsString("$ref")) {
             assertFalse(document.at(reference.substring(1)).isMissingNode(), reference);
         }
-        List<String> ids = document.findValuesAsText("operationId");
+        List<String> ids = document.findValuesAsString("operationId");
         assertEquals(ids.size(), new HashSet<>(ids).size(), ids::toString);
         document.get("paths").properties().forEach(path -> path.getValue().forEach(operation -> {
             Set<String> declared = new TreeSet<>();
             operation.path("parameters").forEach(parameter -> {
-                if (parameter.path("in").asText().equals("path")) {
-                    declared.add("{" + parameter.get("name").asText() + "}");
+                if (parameter.path("in").asString().equals("path")) {
+                    declared.add("{" + parameter.get("name").asString() + "}");
                 }
             });
             Set<String> used = Pattern.compile("\\{[a-z]+}")
@@ -211,7 +211,7 @@ class OpenApiTest {
                 .properties()
                 .forEach(schema -> schema.getValue().path("properties").properties().stream()
                         .filter(field ->
-                                field.getValue().path("description").asText().isBlank())
+                                field.getValue().path("description").asString().isBlank())
                         .forEach(field -> undescribed.add(schema.getKey() + "." + field.getKey())));
         assertEquals(List.of(), undescribed, "describe these in openapi/fields.yaml");
     }
@@ -221,21 +221,21 @@ class OpenApiTest {
         JsonNode paths = document.get("paths");
         assertEquals(
                 "Needs `write config` on the path.",
-                paths.get("/v1/config/{path}").at("/put/description").asText());
+                paths.get("/v1/config/{path}").at("/put/description").asString());
         assertEquals(
                 "Needs `read key` on the selected range.",
-                paths.get("/v1/kv").at("/get/description").asText());
+                paths.get("/v1/kv").at("/get/description").asString());
         assertEquals(
                 "Needs no credentials.",
-                paths.get("/livez").at("/get/description").asText());
+                paths.get("/livez").at("/get/description").asString());
     }
 
     @Test
     void everySchemaIsOne() {
-        JsonSchema rules = SCHEMAS.getSchema(SchemaLocation.of(SchemaId.V202012));
+        Schema rules = SCHEMAS.getSchema(SchemaLocation.of(DialectId.DRAFT_2020_12));
         List<JsonNode> schemas = new ArrayList<>(document.findValues("schema"));
         document.at("/components/schemas").forEach(schemas::add);
-        schemas.forEach(schema -> assertEquals(Set.of(), rules.validate(schema), schema::toString));
+        schemas.forEach(schema -> assertEquals(List.of(), rules.validate(schema), schema::toString));
     }
 
     /** Or generators of clients make up names. */
@@ -260,11 +260,11 @@ class OpenApiTest {
         Map<String, String> wrong = new TreeMap<>();
         routes().forEach((name, route) -> {
             JsonNode notes = DESCRIPTION.operations().get(name).notes();
-            String target = notes.path("ask").asText(route.template()).replaceFirst("\\?.*", "");
+            String target = notes.path("ask").asString(route.template()).replaceFirst("\\?.*", "");
             String malformed = notes.has("body") ? "{" : ""; // which matters less than an unknown parameter
             HttpReply reply = server.send(name.split(" ")[0], target + "?" + UNKNOWN + "=1", malformed);
             var known = KNOWN.matcher(
-                    reply.status() == 400 ? reply.json().path("detail").asText() : "");
+                    reply.status() == 400 ? reply.json().path("detail").asString() : "");
             Set<String> taken =
                     known.find() ? new TreeSet<>(List.of(known.group(1).split(", "))) : Set.of();
             Set<String> described = new TreeSet<>(DESCRIPTION.queryOf(notes));
@@ -304,20 +304,20 @@ class OpenApiTest {
     }
 
     private static HttpReply ask(String name, Route route, JsonNode notes, Map<String, String> told) {
-        String target = notes.path("ask").asText(route.template());
+        String target = notes.path("ask").asString(route.template());
         for (Map.Entry<String, String> number : TOLD.entrySet()) {
             String known = told.getOrDefault(number.getValue(), "1");
             target = target.replace(number.getKey() + "1", number.getKey() + known);
         }
         JsonNode example = notes.path("example");
-        String body = example.isTextual() ? example.asText() : example.toString();
+        String body = example.isString() ? example.asString("") : example.toString();
         String accept = route.events() ? Answer.JSON : "*/*";
         String method = name.split(" ")[0];
         HttpReply reply = server.send(method, target, body, "Accept: " + accept);
         if (!method.equals("GET") && isJson(reply)) {
             TOLD.values().stream()
                     .filter(reply.json()::has)
-                    .forEach(field -> told.put(field, reply.json().get(field).asText()));
+                    .forEach(field -> told.put(field, reply.json().get(field).asString("")));
         }
         return reply;
     }

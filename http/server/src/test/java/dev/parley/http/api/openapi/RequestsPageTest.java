@@ -2,7 +2,6 @@ package dev.parley.http.api.openapi;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Generates {@code docs/reference/requests.md} from the OpenAPI document. {@code -Dreference.write=true} updates the page. */
 class RequestsPageTest {
@@ -80,7 +80,7 @@ class RequestsPageTest {
     private void subject(String subject) {
         page.append("\n## Requests: ").append(subject).append('\n');
         document.get("paths").properties().forEach(path -> path.getValue().properties().stream()
-                .filter(method -> method.getValue().at("/tags/0").asText().equals(subject))
+                .filter(method -> method.getValue().at("/tags/0").asString().equals(subject))
                 .forEach(method ->
                         operation(method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey(), method.getValue())));
     }
@@ -89,8 +89,8 @@ class RequestsPageTest {
         page.append("\n### %s\n\n%s. %s\n\n"
                 .formatted(
                         name,
-                        operation.get("summary").asText(),
-                        operation.get("description").asText()));
+                        operation.get("summary").asString(),
+                        operation.get("description").asString()));
         item("Parameters", names(operation, "query"));
         item("Headers", names(operation, "header"));
         item("Body", types(operation.at("/requestBody/content")));
@@ -113,10 +113,10 @@ class RequestsPageTest {
                 .path("parameters")
                 .valueStream()
                 .map(parameter -> parameter.has("$ref")
-                        ? document.at(parameter.get("$ref").asText().substring(1))
+                        ? document.at(parameter.get("$ref").asString().substring(1))
                         : parameter)
-                .filter(parameter -> parameter.get("in").asText().equals(location))
-                .map(parameter -> parameter.get("name").asText())
+                .filter(parameter -> parameter.get("in").asString().equals(location))
+                .map(parameter -> parameter.get("name").asString())
                 .toList();
         for (Group group : GROUPS) {
             if (names.containsAll(group.members())) {
@@ -148,8 +148,8 @@ class RequestsPageTest {
         page.append("\n## Parameters and headers\n\n| name | in | type | meaning |\n| --- | --- | --- | --- |\n");
         document.at("/components/parameters")
                 .forEach(parameter -> row(
-                        "`" + parameter.get("name").asText() + "`",
-                        parameter.get("in").asText(),
+                        "`" + parameter.get("name").asString() + "`",
+                        parameter.get("in").asString(),
                         type(parameter.get("schema")),
                         meaning(parameter)));
     }
@@ -180,7 +180,7 @@ class RequestsPageTest {
 
     private static List<Field> fields(JsonNode schema) {
         Set<String> required = new LinkedHashSet<>();
-        schema.path("required").forEach(field -> required.add(field.asText()));
+        schema.path("required").forEach(field -> required.add(field.asString("")));
         return schema.path("properties").properties().stream()
                 .map(field -> new Field(
                         field.getKey(),
@@ -212,12 +212,12 @@ class RequestsPageTest {
     }
 
     private static String meaning(JsonNode described) {
-        return described.path("description").asText().replaceAll("[*<|]", "\\\\$0");
+        return described.path("description").asString().replaceAll("[*<|]", "\\\\$0");
     }
 
     private static String type(JsonNode schema) {
         if (schema.has("$ref")) {
-            String name = schema.get("$ref").asText().substring(ShortSchemas.REFERENCE.length());
+            String name = schema.get("$ref").asString().substring(ShortSchemas.REFERENCE.length());
             return "[" + name + "](#" + name.toLowerCase(Locale.ROOT) + ")";
         }
         if (schema.has("oneOf")) {
@@ -230,11 +230,11 @@ class RequestsPageTest {
             return "map of " + type(schema.get("additionalProperties"));
         }
         String type = schema.path("type").isArray()
-                ? schema.at("/type/0").asText()
-                : schema.path("type").asText("any JSON");
+                ? schema.at("/type/0").asString()
+                : schema.path("type").asString("any JSON");
         if (schema.has("pattern")) {
             type = "duration";
-        } else if (schema.path("format").asText().equals("date-time")) {
+        } else if (schema.path("format").asString().equals("date-time")) {
             type = "timestamp";
         }
         return schema.path("type").isArray() ? type + " or null" : type;

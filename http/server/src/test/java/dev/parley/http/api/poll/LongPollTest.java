@@ -120,7 +120,7 @@ class LongPollTest {
     void aMalformedWaitIsRefused(String preference) {
         HttpReply reply = server.get("/v1/kv/poll/x", "If-None-Match: \"0\"", "Prefer: " + preference);
         assertEquals(400, reply.status(), reply::toString);
-        assertEquals("Prefer", reply.json().get("field").asText());
+        assertEquals("Prefer", reply.json().get("field").asString());
     }
 
     @Test
@@ -156,7 +156,7 @@ class LongPollTest {
             assertEquals(404, soon(waiting).status());
             HttpReply ready = stopping.get("/readyz");
             assertEquals(503, ready.status());
-            assertEquals("gateway", ready.json().at("/missing/0").asText());
+            assertEquals("gateway", ready.json().at("/missing/0").asString());
         }
     }
 

@@ -3,7 +3,6 @@ package dev.parley.http.api.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ProcessNode;
 import dev.parley.http.server.TestServer;
@@ -16,6 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The list and the metric agree on the libraries' jobs, whatever else is stored among their keys. */
 final class LibraryJobResourceTest {
@@ -50,12 +50,12 @@ final class LibraryJobResourceTest {
         JsonNode page = server.get("/v1/jobs?limit=3", headers).json();
         while (true) {
             page.get("items")
-                    .forEach(job -> jobs.add(
-                            job.path("name").asText() + " " + job.path("health").asText()));
+                    .forEach(job -> jobs.add(job.path("name").asString() + " "
+                            + job.path("health").asString()));
             if (!page.path("more").asBoolean()) {
                 return jobs;
             }
-            page = server.get("/v1/jobs?limit=3&after=" + page.path("next").asText(), headers)
+            page = server.get("/v1/jobs?limit=3&after=" + page.path("next").asString(), headers)
                     .json();
         }
     }
@@ -136,7 +136,7 @@ final class LibraryJobResourceTest {
         String token = server.post("/v1/access/tokens", "{\"user\":\"app\"}")
                 .json()
                 .path("token")
-                .asText();
+                .asString();
         assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
 
         assertEquals(List.of("orders ok"), list("Authorization: Bearer " + token));

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ProcessNode;
 import dev.parley.http.server.ShortTimeout;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 final class ProcessResourceTest {
     @TempDir
@@ -63,23 +63,23 @@ final class ProcessResourceTest {
         ProcessNode.await(() -> server.get("/v1/processes/" + name)
                 .json()
                 .path("state")
-                .asText()
+                .asString()
                 .equals(state));
         return server.get("/v1/processes/" + name).json();
     }
 
     private static void assertProblem(int status, String name, HttpReply reply) {
         assertEquals(status, reply.status(), reply::toString);
-        assertEquals("urn:parley:problem:" + name, reply.json().path("type").asText());
+        assertEquals("urn:parley:problem:" + name, reply.json().path("type").asString());
     }
 
     private static List<String> faults(HttpReply reply) {
         assertProblem(422, "specification-faulty", reply);
-        assertEquals("not-applied", reply.json().path("outcome").asText());
+        assertEquals("not-applied", reply.json().path("outcome").asString());
         List<String> fields = new ArrayList<>();
         reply.json().path("errors").forEach(error -> {
-            assertFalse(error.path("rule").asText().isEmpty());
-            fields.add(error.path("field").asText());
+            assertFalse(error.path("rule").asString().isEmpty());
+            fields.add(error.path("field").asString());
         });
         return fields;
     }
@@ -91,8 +91,8 @@ final class ProcessResourceTest {
         assertEquals(201, reply.status(), reply::toString);
         assertEquals("/v1/singletons/one", reply.header("Location").orElseThrow());
         JsonNode json = reply.json();
-        assertEquals("running", json.get("state").asText());
-        assertEquals("n1", json.get("node").asText());
+        assertEquals("running", json.get("state").asString());
+        assertEquals("n1", json.get("node").asString());
         assertTrue(json.get("token").asLong() > 0);
         assertEquals(1, json.at("/specification/redundancy").asInt());
         assertEquals(
@@ -223,7 +223,7 @@ final class ProcessResourceTest {
         HttpReply pending = ShortTimeout.untilDecided(timeout -> server.post(
                 "/v1/singletons?" + timeout, heartbeat("nowhere", ",\"placement\":{\"labels\":[\"gpu=yes\"]}")));
         assertEquals(202, pending.status(), pending::toString);
-        assertEquals("pending", pending.json().get("state").asText());
+        assertEquals("pending", pending.json().get("state").asString());
         assertTrue(pending.json().get("node").isNull());
         HttpReply fit = singleton("fit", ",\"placement\":{\"strategy\":\"consistent-hash\",\"labels\":[\"disk=ssd\"]}");
         assertEquals(201, fit.status(), fit::toString);
@@ -266,11 +266,11 @@ final class ProcessResourceTest {
                 "{\"name\":\"crash\",\"kind\":\"crashing\",\"wait_for\":\"none\",\"restart_intensity\":{\"restarts\":0,\"within\":\"1m\"}}");
         assertEquals(202, reply.status(), reply::toString);
         JsonNode failed = await("crash", "failed");
-        assertTrue(failed.get("last_failure").asText().contains("crashed on purpose"), failed::toString);
+        assertTrue(failed.get("last_failure").asString().contains("crashed on purpose"), failed::toString);
         try (SseClient logs = SseClient.open(server, "/v1/processes/crash/logs")) {
-            String line = logs.next().data().path("text").asText();
+            String line = logs.next().data().path("text").asString();
             while (!line.contains("about to crash")) { // what is said about it stands between
-                line = logs.next().data().path("text").asText();
+                line = logs.next().data().path("text").asString();
             }
         }
     }
@@ -317,7 +317,7 @@ final class ProcessResourceTest {
                 "fail",
                 await("limit", "running")
                         .at("/specification/restart_intensity/on_limit")
-                        .asText());
+                        .asString());
         server.send("DELETE", path, "");
     }
 
@@ -383,7 +383,7 @@ final class ProcessResourceTest {
         assertProblem(409, "process-immovable", unknownNode);
         assertEquals(
                 "Process stuck cannot be moved: node n9 is not running or lacks the required labels.",
-                unknownNode.json().path("detail").asText());
+                unknownNode.json().path("detail").asString());
         assertProblem(400, "malformed-field", server.post("/v1/processes/stuck:migrate", "{\"node\":\"\"}"));
         assertProblem(400, "unknown-field", server.post("/v1/processes/stuck:stop", "{\"node\":\"n1\"}"));
     }
@@ -404,7 +404,7 @@ final class ProcessResourceTest {
         JsonNode page = server.get("/v1/processes?tag=listed&limit=2").json();
         assertTrue(page.get("more").asBoolean());
         assertEquals(
-                List.of("list-c"), names("?tag=listed&after=" + page.get("next").asText()));
+                List.of("list-c"), names("?tag=listed&after=" + page.get("next").asString()));
     }
 
     private static List<String> names(String query) {
@@ -412,7 +412,7 @@ final class ProcessResourceTest {
         server.get("/v1/processes" + query)
                 .json()
                 .path("items")
-                .forEach(item -> names.add(item.get("name").asText()));
+                .forEach(item -> names.add(item.get("name").asString()));
         return names;
     }
 
@@ -446,7 +446,7 @@ final class ProcessResourceTest {
         assertEquals(List.of(409, 409, 409), statuses(taken));
         assertEquals(
                 "urn:parley:problem:name-taken",
-                taken.json().at("/results/1/problem/type").asText());
+                taken.json().at("/results/1/problem/type").asString());
         assertEquals(404, server.get("/v1/processes/b-4").status());
         assertEquals(200, server.get("/v1/processes/b-2").status());
         assertEquals(List.of(200, 201), statuses(batch("rollback", heartbeat("b-1", ""), heartbeat("b-5", ""))));
@@ -510,7 +510,7 @@ final class ProcessResourceTest {
     @Test
     void aFailedProcessHasAWarningUntilItIsStopped() {
         server.put("/v1/processes/warned", "{\"kind\":\"crashing\",\"restart\":\"temporary\"}");
-        assertTrue(await("warned", "failed").path("warning").asText().contains("crashed on purpose"));
+        assertTrue(await("warned", "failed").path("warning").asString().contains("crashed on purpose"));
 
         server.post("/v1/processes/warned:stop", "");
         assertFalse(await("warned", "stopped").has("warning"));

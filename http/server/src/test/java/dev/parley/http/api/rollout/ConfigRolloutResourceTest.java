@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.fleet.LiveInstances;
 import dev.parley.http.fleet.TargetSurvey;
 import dev.parley.http.server.HttpReply;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class ConfigRolloutResourceTest {
     private static final String ZONE_A = "Parley-Client: web-1, zone=a";
@@ -87,7 +87,7 @@ class ConfigRolloutResourceTest {
                         + ",\"stop_when\":{\"rejected\":1,\"silent\":\"50%\"},\"comment\":\"larger\"}");
         assertEquals(201, begun.status(), begun::toString);
         assertEquals(
-                "/v1/config-rollouts/" + begun.json().get("id").asText(),
+                "/v1/config-rollouts/" + begun.json().get("id").asString(),
                 begun.header("Location").orElseThrow());
         return begun.json();
     }
@@ -97,7 +97,7 @@ class ConfigRolloutResourceTest {
     }
 
     private static JsonNode rollout(JsonNode begun) {
-        return server.get("/v1/config-rollouts/" + begun.get("id").asText()).json();
+        return server.get("/v1/config-rollouts/" + begun.get("id").asString()).json();
     }
 
     @Test
@@ -105,12 +105,12 @@ class ConfigRolloutResourceTest {
         server.put("/v1/config/good/pool", "20");
         JsonNode begun =
                 begin("good/pool", "50", "[{\"labels\":\"zone=a\",\"for\":\"5s\"},{\"percent\":100,\"for\":\"5s\"}]");
-        assertEquals("running", begun.get("state").asText());
-        assertEquals("50", begun.at("/changes/0/value").asText());
+        assertEquals("running", begun.get("state").asString());
+        assertEquals("50", begun.at("/changes/0/value").asString());
         HttpReply first = server.get("/v1/config/good/pool", ZONE_A);
         assertEquals("50", first.body());
         assertEquals(
-                "\"" + begun.at("/stages/0/revision").asText() + "\"",
+                "\"" + begun.at("/stages/0/revision").asString() + "\"",
                 first.header("ETag").orElseThrow());
         assertEquals(
                 "50", server.get("/v1/config/good/pool?client=web-3,zone=a").body());
@@ -136,7 +136,7 @@ class ConfigRolloutResourceTest {
         assertEquals("20", value("good/pool"));
         await().until(() -> rollout(begun).at("/clients/read").asInt() == 3);
         tick();
-        assertEquals("finished", rollout(begun).get("state").asText());
+        assertEquals("finished", rollout(begun).get("state").asString());
         assertEquals("50", value("good/pool"));
         assertEquals(
                 first.header("ETag"),
@@ -170,20 +170,20 @@ class ConfigRolloutResourceTest {
             SseClient.Message back = named.next();
             assertEquals(20, back.data().at("/events/0/value").asInt());
             JsonNode stopped = rollout(begun);
-            assertEquals("stopped", stopped.get("state").asText());
-            assertEquals("web-1 rejected it: too many", stopped.get("reason").asText());
+            assertEquals("stopped", stopped.get("state").asString());
+            assertEquals("web-1 rejected it: too many", stopped.get("reason").asString());
             assertEquals(
                     "[{\"client\":\"web-1\",\"status\":\"rejected\",\"since\":"
-                            + begun.at("/stages/0/revision").asText() + "}]",
+                            + begun.at("/stages/0/revision").asString() + "}]",
                     stopped.get("reports").toString());
             JsonNode history =
                     server.get("/v1/config-history?path=bad/pool").json().at("/items/0");
-            assertEquals("rollout", history.get("type").asText());
-            assertEquals("web-1 rejected it: too many", history.get("reason").asText());
+            assertEquals("rollout", history.get("type").asString());
+            assertEquals("web-1 rejected it: too many", history.get("reason").asString());
             server.put("/v1/config/bad/pool", "30");
             assertEquals(30, stable.next().data().at("/events/0/value").asInt(), "the stable value changed once");
             assertEquals(30, named.next().data().at("/events/0/value").asInt());
-            String end = "/v1/config-rollouts/" + begun.get("id").asText() + ":finish";
+            String end = "/v1/config-rollouts/" + begun.get("id").asString() + ":finish";
             assertEquals("superseded", server.post(end, "").problem());
         }
     }
@@ -195,23 +195,23 @@ class ConfigRolloutResourceTest {
         assertEquals(404, server.get("/v1/config/quiet/pool").status());
         await().until(() -> rollout(begun).at("/clients/silent").asInt() == 1);
         tick();
-        assertEquals("stopped", rollout(begun).get("state").asText());
+        assertEquals("stopped", rollout(begun).get("state").asString());
         assertEquals(404, server.get("/v1/config/quiet/pool", ZONE_A).status());
     }
 
     @Test
     void aRolloutIsPausedContinuedAndAborted() {
         JsonNode begun = begin("paused/pool", "1", "[{\"percent\":100,\"for\":\"5s\"}]");
-        String id = "/v1/config-rollouts/" + begun.get("id").asText();
+        String id = "/v1/config-rollouts/" + begun.get("id").asString();
         HttpReply paused = server.post(id + ":pause?comment=lunch", "");
-        assertEquals("paused", paused.json().get("state").asText());
-        assertEquals("lunch", paused.json().get("reason").asText());
+        assertEquals("paused", paused.json().get("state").asString());
+        assertEquals("lunch", paused.json().get("reason").asString());
         tick();
-        assertEquals("5s", server.get(id).json().get("stage_left").asText());
+        assertEquals("5s", server.get(id).json().get("stage_left").asString());
         assertEquals(
-                "running", server.post(id + ":continue", "").json().get("state").asText());
+                "running", server.post(id + ":continue", "").json().get("state").asString());
         assertEquals(
-                "aborted", server.post(id + ":abort", "").json().get("state").asText());
+                "aborted", server.post(id + ":abort", "").json().get("state").asString());
         assertEquals(404, server.get("/v1/config/paused/pool", ZONE_A).status());
         assertTrue(server.get("/v1/config-rollouts").json().get("items").size() > 0);
         assertEquals(
@@ -229,7 +229,7 @@ class ConfigRolloutResourceTest {
         await().until(() -> server.get("/v1/status").status() == 200);
         JsonNode begun = begin("wait/pool", "2", "[{\"labels\":\"zone=a\",\"for\":\"1h\"}]");
         assertEquals("2", reply.join().body());
-        server.post("/v1/config-rollouts/" + begun.get("id").asText() + ":finish", "");
+        server.post("/v1/config-rollouts/" + begun.get("id").asString() + ":finish", "");
         assertEquals("2", value("wait/pool"));
     }
 
@@ -275,16 +275,17 @@ class ConfigRolloutResourceTest {
         String session = "Parley-Session: s1";
         JsonNode begun = begin("trial/prod/pool", "2", "[{\"labels\":\"zone=a\",\"for\":\"5s\"}]");
         HttpReply during = server.get(app, ZONE_A, session);
-        assertEquals(begun.get("id").asText(), during.header("Parley-Rollouts").orElseThrow());
+        assertEquals(
+                begun.get("id").asString(), during.header("Parley-Rollouts").orElseThrow());
         assertEquals(
                 "none",
                 server.get(app, ZONE_B, session).header("Parley-Rollouts").orElseThrow());
         assertEquals(
-                begun.get("id").asText(),
+                begun.get("id").asString(),
                 server.get("/v1/config-trials?path=trial/prod/pool", ZONE_A)
                         .json()
                         .at("/rollouts/0")
-                        .asText());
+                        .asString());
         assertEquals(
                 "not-in-trial", reportTrial(begun, "web-2,zone=b", "rejected").problem());
 
@@ -296,7 +297,7 @@ class ConfigRolloutResourceTest {
                 reportTrial(begun, "web-1,zone=a", "healthy")
                         .json()
                         .get("state")
-                        .asText());
+                        .asString());
         tick();
 
         HttpReply after = server.get(

@@ -4,9 +4,6 @@ import static dev.parley.http.api.signin.SignInCluster.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.http.api.signin.SignInCluster.Response;
 import dev.parley.http.oidc.TestProvider;
 import dev.parley.http.server.HttpReply;
@@ -14,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.ObjectMapper;
 
 /** A stand-in for each row of the table of providers in docs/reference/sign-in.md, with the claims that the provider documents. */
 final class ProviderTableTest {
@@ -66,7 +66,7 @@ final class ProviderTableTest {
     private final SignInCluster cluster = new SignInCluster();
 
     @Test
-    void everyProviderSignsAPersonIn() throws JsonProcessingException {
+    void everyProviderSignsAPersonIn() throws JacksonException {
         for (Row row : new ObjectMapper().readValue(ROWS, new TypeReference<List<Row>>() {})) {
             String url = cluster.provider.url() + row.path();
             row.userInfo().put("sub", "ann-1");
@@ -83,7 +83,8 @@ final class ProviderTableTest {
 
             assertEquals(
                     "ann@corp.example [\"editor\"]",
-                    session.json().path("user").asText() + " " + session.json().path("roles"),
+                    session.json().path("user").asString() + " "
+                            + session.json().path("roles"),
                     () -> row.provider() + ": " + session.body());
             cluster.asRoot("DELETE", "/v1/access/users/ann@corp.example", "");
         }

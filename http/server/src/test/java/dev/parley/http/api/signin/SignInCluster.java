@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import dev.parley.http.oidc.TestProvider;
 import dev.parley.http.server.HttpReply;
@@ -28,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Two servers that enforce access control and share only their replicated state, and the issuer {@code corp}. Sign-ins begin on the first
@@ -126,7 +126,8 @@ public final class SignInCluster implements AutoCloseable {
         HttpReply reply = begin("corp", "https://parley.example/behind/");
         assertEquals(200, reply.status(), reply::body);
         return new Begun(
-                reply.json().path("url").asText(), reply.json().path("attempt").asText());
+                reply.json().path("url").asString(),
+                reply.json().path("attempt").asString());
     }
 
     HttpReply begin(String issuer, String consoleUrl) {
@@ -182,15 +183,15 @@ public final class SignInCluster implements AutoCloseable {
 
     static String bearer(HttpReply created) {
         assertEquals(201, created.status(), created::body);
-        return "Authorization: Bearer " + created.json().path("token").asText();
+        return "Authorization: Bearer " + created.json().path("token").asString();
     }
 
     static void assertRefused(String reason, String mentioned, HttpReply reply) {
         assertEquals(
                 "403 " + reason,
-                reply.status() + " " + reply.json().path("reason").asText(),
+                reply.status() + " " + reply.json().path("reason").asString(),
                 reply::body);
-        assertTrue(reply.json().path("detail").asText().contains(mentioned), reply::body);
+        assertTrue(reply.json().path("detail").asString().contains(mentioned), reply::body);
     }
 
     static Map<String, String> parameters(String query) {

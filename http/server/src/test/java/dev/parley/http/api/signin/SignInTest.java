@@ -42,16 +42,16 @@ final class SignInTest {
 
         assertEquals(
                 Instant.ofEpochMilli(cluster.millis.get()).plus(Duration.ofHours(8)),
-                Instant.parse(session.json().path("expires_at").asText()));
+                Instant.parse(session.json().path("expires_at").asString()));
         assertEquals(
                 "ann@corp.example",
-                cluster.second.get("/v1/access", token).json().path("user").asText());
+                cluster.second.get("/v1/access", token).json().path("user").asString());
         assertEquals(201, cluster.second.put("/v1/kv/orders/a", "1", token).status());
         assertEquals(403, cluster.second.put("/v1/kv/other", "1", token).status());
         assertEquals(
                 204,
                 cluster.second
-                        .delete("/v1/access/tokens/" + session.json().path("id").asText(), token)
+                        .delete("/v1/access/tokens/" + session.json().path("id").asString(), token)
                         .status());
         assertEquals(401, cluster.second.get("/v1/access", token).status());
     }
@@ -62,7 +62,7 @@ final class SignInTest {
         HttpReply later =
                 cluster.signIn(claims -> claims.putAll(Map.of("groups", List.of(), "email", "new@corp.example")));
 
-        assertEquals("ann@corp.example", later.json().path("user").asText(), later::body);
+        assertEquals("ann@corp.example", later.json().path("user").asString(), later::body);
         assertEquals(
                 403, cluster.second.put("/v1/kv/orders/a", "1", bearer(later)).status());
         assertEquals(403, cluster.second.put("/v1/kv/orders/a", "1", earlier).status());
@@ -158,7 +158,7 @@ final class SignInTest {
                         .get("/v1/access", token)
                         .json()
                         .path("user")
-                        .asText())
+                        .asString())
                 .distinct()
                 .toList();
         assertEquals(4, users.size(), users::toString);
@@ -174,7 +174,7 @@ final class SignInTest {
         bearer(cluster.signIn(ANN));
         for (String roles : List.of("{\"roles\":[]}", "{\"roles\":[\"editor\",\"root\"]}")) {
             HttpReply person = cluster.asRoot("PUT", "/v1/access/users/ann@corp.example", roles);
-            assertTrue(person.json().path("warnings").path(0).asText().contains("issuer corp"), person::body);
+            assertTrue(person.json().path("warnings").path(0).asString("").contains("issuer corp"), person::body);
             assertFalse(cluster.asRoot("PUT", "/v1/access/users/local", roles)
                     .json()
                     .has("warnings"));
@@ -286,7 +286,7 @@ final class SignInTest {
                         "https://parley.example/behind/console/"));
 
         assertEquals(
-                List.of("corp"), cluster.first.get("/v1/access/sign-in").json().findValuesAsText("name"));
+                List.of("corp"), cluster.first.get("/v1/access/sign-in").json().findValuesAsString("name"));
         assertEquals(
                 "no-such-issuer",
                 cluster.begin("machines", "https://parley.example").problem());
@@ -299,7 +299,7 @@ final class SignInTest {
 
         HttpReply session =
                 cluster.signIn(claims -> claims.putAll(Map.of("login", "ann", "teams", "/team", "groups", List.of())));
-        assertEquals("ann", session.json().path("user").asText(), session::body);
+        assertEquals("ann", session.json().path("user").asString(), session::body);
         assertEquals(
                 "Basic " + Base64.getEncoder().encodeToString("parley:a%3Ab".getBytes(UTF_8)),
                 cluster.clientAuthorization);

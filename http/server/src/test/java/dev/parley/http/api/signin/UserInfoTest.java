@@ -32,7 +32,7 @@ final class UserInfoTest {
     void userInfoSuppliesOnlyWhatTheIdTokenLacks() {
         respondWith(200, json(ann("email", "other@corp.example")));
         HttpReply session = cluster.signIn(claims -> claims.remove("groups"));
-        assertEquals("ann@corp.example", session.json().path("user").asText(), session::body);
+        assertEquals("ann@corp.example", session.json().path("user").asString(), session::body);
         assertEquals("[\"editor\"]", session.json().path("roles").toString());
 
         HttpReply withoutGroups = cluster.signIn(claims -> claims.putAll(Map.of("email", "", "groups", List.of())));

@@ -3,7 +3,6 @@ package dev.parley.http.api.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.store.turns.Party;
@@ -18,12 +17,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.StringNode;
 
 class SpringPlaceholdersTest {
     /** Resolves the first value. The values are named a, b, c and so on. */
     private static String resolved(String... values) {
         List<Scalar> scalars = IntStream.range(0, values.length)
-                .mapToObj(i -> new Scalar(Character.toString('a' + i), TextNode.valueOf(values[i]), "path"))
+                .mapToObj(i -> new Scalar(Character.toString('a' + i), StringNode.valueOf(values[i]), "path"))
                 .toList();
         return SpringPlaceholders.resolve(scalars).getFirst().text();
     }

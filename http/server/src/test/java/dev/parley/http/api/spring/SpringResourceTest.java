@@ -91,7 +91,7 @@ class SpringResourceTest {
     void applicationsAndProfilesAreLayeredInTheirOrder(String target, String sources) {
         assertEquals(
                 List.of(sources.split(" ")),
-                server.get("/spring/" + target).json().path("propertySources").findValuesAsText("name"));
+                server.get("/spring/" + target).json().path("propertySources").findValuesAsString("name"));
     }
 
     @ParameterizedTest

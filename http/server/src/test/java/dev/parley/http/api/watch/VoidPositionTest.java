@@ -94,7 +94,7 @@ class VoidPositionTest {
                 SseClient client = SseClient.open(server, "/v1/config-watch?prefix=a&client=web-1")) {
             String log = server.node().replica().log().orElseThrow().toString();
             assertTrue(client.head().contains("Parley-Log: " + log));
-            assertEquals(log, client.next().data().path("log").asText());
+            assertEquals(log, client.next().data().path("log").asString());
             assertEquals(
                     Optional.of(log),
                     server.get("/v1/watch?key=k&wait=0s", "Accept: application/json")

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.StreamMemory;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** What watchers keep in memory while they wait. */
 @Tag("slow")
@@ -138,7 +138,7 @@ class WaitingWatcherTest {
 
         assertEquals(
                 values,
-                new ObjectMapper().readTree(message.get(1, TimeUnit.MINUTES)).findValuesAsText("value"));
+                new ObjectMapper().readTree(message.get(1, TimeUnit.MINUTES)).findValuesAsString("value"));
         assertTrue(share.part().take(4 << 20), "all memory has been released");
     }
 
@@ -194,7 +194,7 @@ class WaitingWatcherTest {
         List<String> received = new ArrayList<>();
         try (SseClient stream = SseClient.open(server, "/v1/watch?prefix=k&initial")) {
             for (var page = stream.next(); page.name().equals("snapshot"); page = stream.next()) {
-                received.addAll(page.data().findValuesAsText("value"));
+                received.addAll(page.data().findValuesAsString("value"));
             }
         }
         assertEquals(values, received);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.http.server.FixedReplica;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 @ExtendWith(LockedWaitCheck.class)
 class WatchResourceTest {
@@ -76,14 +76,14 @@ class WatchResourceTest {
             assertEquals(Long.toString(put), first.id());
             assertEquals(put, first.revision());
             JsonNode event = first.data().at("/events/0");
-            assertEquals("put", event.get("type").asText());
-            assertEquals("w/one/a1", event.get("key").asText());
-            assertEquals("hello", event.get("value").asText());
+            assertEquals("put", event.get("type").asString());
+            assertEquals("w/one/a1", event.get("key").asString());
+            assertEquals("hello", event.get("value").asString());
             assertEquals(put, event.get("mod_revision").asLong());
             assertFalse(event.has("prev"));
             Message second = client.next();
             assertEquals(deleted, second.revision());
-            assertEquals("delete", second.data().at("/events/0/type").asText());
+            assertEquals("delete", second.data().at("/events/0/type").asString());
         }
     }
 
@@ -109,8 +109,8 @@ class WatchResourceTest {
                     {"put":{"key":"w/txn/a","value":"3"}}],"failure":[]}""");
             JsonNode events = client.next().data().get("events");
             assertEquals(2, events.size());
-            assertEquals("w/txn/b", events.at("/0/key").asText());
-            assertEquals("w/txn/a", events.at("/1/key").asText());
+            assertEquals("w/txn/b", events.at("/0/key").asString());
+            assertEquals("w/txn/a", events.at("/1/key").asString());
         }
     }
 
@@ -149,8 +149,8 @@ class WatchResourceTest {
             keys.next();
             put("w/prev", "new");
             JsonNode event = whole.next().data().at("/events/0");
-            assertEquals("new", event.get("value").asText());
-            assertEquals("old", event.at("/prev/value").asText());
+            assertEquals("new", event.get("value").asString());
+            assertEquals("old", event.at("/prev/value").asString());
             JsonNode bare = keys.next().data().at("/events/0");
             assertFalse(bare.has("value"));
             assertFalse(bare.get("prev").has("value"));
@@ -186,7 +186,7 @@ class WatchResourceTest {
                 assertEquals("", message.id());
                 message.data()
                         .get("items")
-                        .forEach(item -> keys.add(item.get("key").asText()));
+                        .forEach(item -> keys.add(item.get("key").asString()));
                 messages++;
             }
             assertTrue(messages > 1);
@@ -227,8 +227,8 @@ class WatchResourceTest {
         try (SseClient client = SseClient.open(server, "/v1/watch?key=w/listed&from=1")) {
             client.next();
             JsonNode mine = listed("w/listed").orElseThrow();
-            assertEquals("sse", mine.get("kind").asText());
-            assertTrue(mine.get("since").asText().endsWith("Z"));
+            assertEquals("sse", mine.get("kind").asString());
+            assertTrue(mine.get("since").asString().endsWith("Z"));
             assertTrue(mine.has("lag_revisions"));
             assertTrue(mine.has("delivered_revision"));
         }
@@ -290,7 +290,7 @@ class WatchResourceTest {
         JsonNode list = server.get("/v1/watches").json();
         assertEquals(list.get("count").asInt(), list.get("items").size());
         for (JsonNode item : list.get("items")) {
-            if (item.at("/range/key").asText().equals(key)) {
+            if (item.at("/range/key").asString().equals(key)) {
                 return java.util.Optional.of(item);
             }
         }
@@ -323,7 +323,7 @@ class WatchResourceTest {
         long second = put("w/poll", "2");
         JsonNode one = poll("key=w/poll&from=" + first);
         assertEquals(first, one.get("revision").asLong());
-        assertEquals("1", one.at("/events/0/value").asText());
+        assertEquals("1", one.at("/events/0/value").asString());
         JsonNode two = poll("key=w/poll&from=" + one.get("next").asLong());
         assertEquals(second, two.get("revision").asLong());
         CompletableFuture<JsonNode> third = CompletableFuture.supplyAsync(
@@ -372,7 +372,7 @@ class WatchResourceTest {
     void aMalformedLastEventIdIsRefused() {
         HttpReply reply = server.get("/v1/watch?key=a", "Last-Event-ID: abc");
         assertEquals(400, reply.status());
-        assertEquals("Last-Event-ID", reply.json().get("field").asText());
+        assertEquals("Last-Event-ID", reply.json().get("field").asString());
     }
 
     @Test
@@ -385,7 +385,7 @@ class WatchResourceTest {
                         "/v1/watch?key=k&" + from, from.contains("wait") ? "Accept: application/json" : "X: y");
                 assertEquals(410, gone.status(), gone::toString);
                 assertEquals(5, gone.json().get("compacted_revision").asLong());
-                assertEquals("from", gone.json().get("field").asText());
+                assertEquals("from", gone.json().get("field").asString());
             }
             assertEquals(
                     410, compacted.get("/v1/watch?key=k", "Last-Event-ID: 3").status());

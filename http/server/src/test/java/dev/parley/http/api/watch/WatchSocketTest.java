@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
@@ -33,6 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Many watches over one WebSocket. */
 @ExtendWith(LockedWaitCheck.class)
@@ -86,7 +87,7 @@ class WatchSocketTest {
                 try {
                     JsonNode message = JSON.readTree(begun.toString());
                     (message.has("bookmark") ? bookmarks : messages).add(message);
-                } catch (IOException malformed) {
+                } catch (JacksonException malformed) {
                     throw new AssertionError(begun.toString(), malformed);
                 }
                 begun.setLength(0);
@@ -153,16 +154,16 @@ class WatchSocketTest {
             server.put("/v1/kv/a/1", "x");
             server.delete("/v1/kv/a/1");
             JsonNode put = client.next();
-            assertEquals("w", put.get("id").asText());
+            assertEquals("w", put.get("id").asString());
             assertEquals(3, put.get("revision").asLong());
-            assertEquals("put", put.at("/events/0/type").asText());
-            assertEquals("x", put.at("/events/0/value").asText());
+            assertEquals("put", put.at("/events/0/type").asString());
+            assertEquals("x", put.at("/events/0/value").asString());
             JsonNode delete = client.next();
             assertEquals(4, delete.get("revision").asLong());
-            assertEquals("delete", delete.at("/events/0/type").asText());
+            assertEquals("delete", delete.at("/events/0/type").asString());
             JsonNode listed = server.get("/v1/watches").json().at("/items/0");
-            assertEquals("websocket", listed.get("kind").asText());
-            assertEquals("a/", listed.at("/range/prefix").asText());
+            assertEquals("websocket", listed.get("kind").asString());
+            assertEquals("a/", listed.at("/range/prefix").asString());
         }
     }
 
@@ -197,7 +198,7 @@ class WatchSocketTest {
                     created);
             JsonNode first = client.next();
             assertEquals(1, first.get("revision").asLong());
-            assertEquals("append", first.at("/events/0/type").asText());
+            assertEquals("append", first.at("/events/0/type").asString());
             assertEquals(1, first.at("/events/0/sequence").asLong());
             client.send(create("\"id\":2,\"key\":\"k\"")).next();
             ledger("b");
@@ -208,7 +209,7 @@ class WatchSocketTest {
             server.put("/v1/kv/k", "x");
             assertEquals(2, client.next().get("id").asLong());
             JsonNode listed = server.get("/v1/watches").json().at("/items/0");
-            assertEquals("orders", listed.at("/range/ledger").asText());
+            assertEquals("orders", listed.at("/range/ledger").asString());
         }
     }
 
@@ -225,10 +226,10 @@ class WatchSocketTest {
             server.put("/v1/kv/a", "x");
             JsonNode first = client.next();
             assertTrue(first.get("id").isNumber(), first::toString);
-            assertEquals("a", first.at("/events/0/key").asText());
+            assertEquals("a", first.at("/events/0/key").asString());
             server.put("/v1/kv/b", "x");
             JsonNode second = client.next();
-            assertTrue(second.get("id").isTextual(), second::toString);
+            assertTrue(second.get("id").isString(), second::toString);
             assertFalse(second.at("/events/0").has("value"));
             assertEquals(2, watches());
         }
@@ -249,7 +250,7 @@ class WatchSocketTest {
             for (int i = 11; i <= 60; i++) {
                 JsonNode event = client.next();
                 assertEquals(i, event.get("revision").asLong());
-                assertEquals("v" + (i - 1), event.at("/events/0/prev/value").asText());
+                assertEquals("v" + (i - 1), event.at("/events/0/prev/value").asString());
             }
         }
     }
@@ -280,7 +281,7 @@ class WatchSocketTest {
             assertTrue(refused.get("cancelled").asBoolean());
             assertEquals(410, refused.at("/problem/status").asInt());
             assertEquals(2, refused.at("/problem/compacted_revision").asLong());
-            assertEquals("/create/from", refused.at("/problem/field").asText());
+            assertEquals("/create/from", refused.at("/problem/field").asString());
             client.send(create("\"id\":1,\"key\":\"k\",\"from\":2")).next();
             assertEquals(2, client.next().get("revision").asLong());
         }
@@ -323,7 +324,7 @@ class WatchSocketTest {
                             .at("/problem/status")
                             .asInt());
             server.put("/v1/kv/k", "x");
-            assertEquals("k", client.next().at("/events/0/key").asText());
+            assertEquals("k", client.next().at("/events/0/key").asString());
         }
     }
 
@@ -356,7 +357,7 @@ class WatchSocketTest {
             assertEquals(3_000, message.get("events").size());
             Set<String> values = new HashSet<>();
             message.get("events")
-                    .forEach(event -> values.add(event.at("/prev/value").asText()));
+                    .forEach(event -> values.add(event.at("/prev/value").asString()));
             assertEquals(Set.of("é".repeat(400)), values);
         }
     }
@@ -442,7 +443,7 @@ class WatchSocketTest {
         try (Client client = new Client()) {
             client.send("{\"create\":{\"id\":1,\"prefix\":\"large/\",\"prev\":true,\"from\":" + (first + 2) + "}}")
                     .next();
-            assertEquals(List.of(value, value), client.next().findValuesAsText("value"));
+            assertEquals(List.of(value, value), client.next().findValuesAsString("value"));
         }
     }
 }

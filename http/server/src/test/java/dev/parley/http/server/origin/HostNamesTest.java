@@ -134,7 +134,7 @@ class HostNamesTest {
                 HttpReply reply = server.raw(request + "\r\nHost: rebound.example:7070\r\nContent-Length: 0\r\n\r\n");
                 assertEquals(421, reply.status(), request);
                 assertEquals("misdirected-request", reply.problem());
-                assertEquals("Host", reply.json().get("field").asText());
+                assertEquals("Host", reply.json().get("field").asString());
             }
             // Browsers cannot make gRPC calls here, so any authority is accepted.
             for (String authority : List.of("rebound.example:2379", "localhost:2379")) {

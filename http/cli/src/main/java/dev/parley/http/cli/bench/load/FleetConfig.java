@@ -1,21 +1,23 @@
 package dev.parley.http.cli.bench.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.SharedJson;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Changes the configuration that a {@link PollingFleet} follows: two layers of 50 entries and one secret, about 4 kB in a response. */
 final class FleetConfig implements AutoCloseable {
@@ -75,11 +77,11 @@ final class FleetConfig implements AutoCloseable {
         var sealing = http.sendAsync(request("/v1/config-seals", body), HttpResponse.BodyHandlers.ofString());
         lastRequest = sealing;
         await();
-        JsonNode response = Endpoint.JSON.readTree(sealing.join().body());
-        if (!response.has("sealed") && !response.path("type").asText().endsWith(":key-missing")) {
+        JsonNode response = SharedJson.read(sealing.join().body().getBytes(StandardCharsets.UTF_8));
+        if (!response.has("sealed") && !response.path("type").asString("").endsWith(":key-missing")) {
             throw new IOException("the node refused to seal a secret: " + response);
         }
-        return response.path("sealed").asText(secret);
+        return response.path("sealed").asString(secret);
     }
 
     void change(String version) {

@@ -1,10 +1,10 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Shows a value before and after a change, in plans and reviews. Short values share a line. Long values get a line each, and long lists a
@@ -39,7 +39,7 @@ public record ChangedValue(JsonNode before, JsonNode after) {
 
     /** Masked elements look alike, so a comparison would mark a changed secret as unchanged. */
     private static boolean isMasked(String text) {
-        return text.contains(JsonValues.SEALED) || text.contains(PlanSecrets.HIDDEN.asText());
+        return text.contains(JsonValues.SEALED) || text.contains(PlanSecrets.HIDDEN.asString(""));
     }
 
     private static List<String> elements(JsonNode list) {

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.plan.EntryPaths;
 import dev.parley.http.plan.FileValue;
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Among the documents of an application's base files, Spring lets the last active one win, whereas layers rank by profile. This class
@@ -44,7 +45,7 @@ final class DocumentOrder {
                 .collect(Collectors.groupingBy(
                         value -> EntryPaths.setting(value.path()),
                         LinkedHashMap::new,
-                        Collectors.mapping(FileValue::value, Collectors.toList())));
+                        Collectors.mapping(value -> JsonEquality.withoutScale(value.value()), Collectors.toList())));
         settings.forEach((setting, values) -> {
             Map<FileLayer, List<JsonNode>> byLayer =
                     conditional.computeIfAbsent(setting, absent -> new LinkedHashMap<>());

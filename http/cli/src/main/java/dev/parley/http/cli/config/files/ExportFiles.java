@@ -1,11 +1,8 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.store.data.Key;
 import dev.parley.store.view.ApplicationSchemas;
@@ -16,6 +13,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Lays out configuration entries as files. Does no I/O.
@@ -67,8 +68,12 @@ final class ExportFiles {
         });
         String profile = LayerNames.profileOf(prefix);
         String stem = LayerNames.applicationOf(prefix) + (profile.equals(LayerNames.BASE) ? "" : "-" + profile);
+        // A long path nests deeper than JsonNode.toPrettyString allows.
         return add(stem + ".yml", yaml(tree, ""), expected)
-                || add(stem + ".json", tree.toPrettyString() + "\n", expected);
+                || add(
+                        stem + ".json",
+                        SharedJson.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(tree) + "\n",
+                        expected);
     }
 
     private void addEntry(String path, JsonNode value) {
@@ -124,7 +129,7 @@ final class ExportFiles {
                 .append(
                         PLAIN_KEY.matcher(key).matches()
                                 ? key
-                                : TextNode.valueOf(key).toString())
+                                : StringNode.valueOf(key).toString())
                 .append(isSection(value) ? ":\n" + yaml(value, indent + "  ") : ": " + value + "\n"));
         return text.toString();
     }

@@ -1,8 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.files.format.Diagnostics;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import dev.parley.http.node.config.ConfigException;
@@ -17,6 +14,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The file {@code _export.json}, which holds what the other files of an export cannot express. {@code plan} and {@code apply} read it
@@ -84,14 +84,14 @@ record ExportManifest(
         if (json.has("incomplete")) {
             throw new ConfigException(NAME + ": the export was interrupted; export again into an empty directory");
         }
-        if (json.path("version").asInt() != VERSION) {
+        if (json.path("version").asInt(0) != VERSION) {
             throw new ConfigException(NAME + ": the field version must be " + VERSION
                     + "; a newer release of Parley may have written this file");
         }
         ExportManifest manifest = empty();
-        field(json, "profiles", JsonNode::isArray).forEach(profile -> manifest.profiles.add(profile.asText()));
-        field(json, "objects", JsonNode::isArray).forEach(path -> manifest.objects.add(path.asText()));
-        field(json, "secrets", JsonNode::isArray).forEach(location -> manifest.secrets.add(location.asText()));
+        field(json, "profiles", JsonNode::isArray).forEach(profile -> manifest.profiles.add(profile.asString("")));
+        field(json, "objects", JsonNode::isArray).forEach(path -> manifest.objects.add(path.asString("")));
+        field(json, "secrets", JsonNode::isArray).forEach(location -> manifest.secrets.add(location.asString("")));
         field(json, "entries", JsonNode::isObject).forEachEntry(manifest.entries::put);
         field(json, "schemas", JsonNode::isObject).forEachEntry(manifest.schemas::put);
         return manifest;

@@ -1,8 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.config.files.format.Diagnostics;
 import dev.parley.http.plan.EntryPaths;
@@ -16,6 +13,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The values of one document of a file. */
 record FileDocument(ConfigFile file, List<FileValue> values) {
@@ -47,7 +47,7 @@ record FileDocument(ConfigFile file, List<FileValue> values) {
         return valuesOf(setting).stream()
                 .map(FileValue::value)
                 .flatMap(value -> value.isArray() && !value.isEmpty() ? value.valueStream() : Stream.of(value))
-                .map(element -> element.isNull() ? "" : element.asText())
+                .map(element -> element.isNull() ? "" : element.asString(""))
                 .flatMap(text -> Arrays.stream(text.split(",", -1)))
                 .map(String::strip)
                 .toList();
@@ -63,7 +63,7 @@ record FileDocument(ConfigFile file, List<FileValue> values) {
     FileDocument with(String path, String text) {
         return new FileDocument(
                 file,
-                Stream.concat(values.stream(), Stream.of(new FileValue(path, TextNode.valueOf(text), file.origin())))
+                Stream.concat(values.stream(), Stream.of(new FileValue(path, StringNode.valueOf(text), file.origin())))
                         .toList());
     }
 

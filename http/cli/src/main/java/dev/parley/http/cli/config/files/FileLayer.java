@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.LineForms;
@@ -26,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** What the files define below one prefix. A later document replaces the settings of an earlier one. */
 public final class FileLayer {

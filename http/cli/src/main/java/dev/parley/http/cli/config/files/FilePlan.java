@@ -1,9 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.plan.LayerDiff;
@@ -17,6 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The differences between the files and all the layers that they name.
@@ -118,19 +118,19 @@ record FilePlan(List<FileDiff> layers, List<SchemaChange> schemas, List<SchemaCh
 
     /** Names the file and the key for an element of a problem's {@code errors}, whose {@code field} is the path of an entry. */
     Optional<String> explain(JsonNode error) {
-        String path = error.path("field").asText();
+        String path = error.path("field").asString("");
         return layers.stream()
                 .filter(layer -> path.startsWith(layer.files().prefix()))
                 .max(Comparator.comparingInt(layer -> layer.files().prefix().length()))
                 .map(layer -> {
                     String entry = path.substring(layer.files().prefix().length());
                     return layer.originOf(entry) + ": " + entry + ": "
-                            + error.path("rule").asText();
+                            + error.path("rule").asString("");
                 })
                 .or(() -> schemas.stream()
                         .filter(schema -> schema.path().equals(path))
                         .findFirst()
                         .map(schema -> schema.wanted().file() + ": "
-                                + error.path("rule").asText()));
+                                + error.path("rule").asString("")));
     }
 }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.format.Diagnostics;
 import dev.parley.http.node.config.ConfigException;
@@ -14,6 +12,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What the files of one command define.
@@ -60,7 +60,7 @@ record FileSet(List<FileLayer> layers, Map<String, Schema> schemas, List<String>
         ObjectNode schema = file.format().parse(file.content(), diagnostics).stream()
                 .findFirst()
                 .orElseThrow(() -> diagnostics.error("the schema is empty"));
-        if (ANY_DRAFT.matcher(schema.path("$schema").asText()).matches()) {
+        if (ANY_DRAFT.matcher(schema.path("$schema").asString("")).matches()) {
             schema.remove("$schema");
         }
         Schema other = schemas.put(application, new Schema(file.name(), schema));

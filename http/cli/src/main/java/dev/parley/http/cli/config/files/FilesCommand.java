@@ -1,8 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -21,6 +18,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code plan} and {@code apply} share: their options, the comparison, and the wording of a node's refusal. */
 abstract class FilesCommand extends AskingCommand {
@@ -176,7 +176,7 @@ abstract class FilesCommand extends AskingCommand {
                             .path("profiles")
                             .valueStream()
                             .map(profile ->
-                                    LayerNames.prefix(application.path("name").asText(), profile.asText())))
+                                    LayerNames.prefix(application.path("name").asString(""), profile.asString(""))))
                     .toList();
         } catch (CommandFailure failure) {
             // The files can be applied even if the node has too many layers to list.

@@ -1,10 +1,10 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.store.data.Bytes;
+import tools.jackson.databind.JsonNode;
 
 /** Compares values, and hides the sealed text in them. */
 public final class JsonValues {
@@ -18,7 +18,7 @@ public final class JsonValues {
 
     /** The value as people see it in a plan or a review. */
     public static String shown(JsonNode value) {
-        return value.isTextual() && SealedText.occursIn(value)
+        return value.isString() && SealedText.occursIn(value)
                 ? SEALED
                 : masked(value).toString();
     }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.parley.http.appconfig.Ambiguities;
 import dev.parley.http.appconfig.ConfigLayer;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Computes the entries that a set of files stands for, and finds the stored entries that no file can express. */
 final class LayerEdit {

@@ -1,9 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -23,6 +19,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The differences between files and their layers, as a node has found them at one revision. */
 record NodeComparison(List<FileDiff> layers, long revision) {
@@ -46,7 +46,7 @@ record NodeComparison(List<FileDiff> layers, long revision) {
                             files.get(i),
                             diff(wanted.get(i), plan.path("layers").required(i))))
                     .toList();
-            return Optional.of(new NodeComparison(diffs, plan.path("revision").asLong()));
+            return Optional.of(new NodeComparison(diffs, plan.path("revision").asLong(0)));
         } catch (CommandFailure failure) {
             if (TOO_LARGE.contains(failure.status())) {
                 return Optional.empty();
@@ -75,9 +75,9 @@ record NodeComparison(List<FileDiff> layers, long revision) {
         layer.values().values().forEach(value -> files.put(value.file().name(), value.file()));
         List<LayerDiff.Item> items = new ArrayList<>();
         for (JsonNode item : json.path("values")) {
-            String path = item.path("path").asText();
+            String path = item.path("path").asString("");
             items.add(new LayerDiff.Item(
-                    LayerDiff.Kind.valueOf(item.path("type").asText().toUpperCase(Locale.ROOT)),
+                    LayerDiff.Kind.valueOf(item.path("type").asString("").toUpperCase(Locale.ROOT)),
                     path,
                     item.optional("from"),
                     item.optional("to")
@@ -85,11 +85,11 @@ record NodeComparison(List<FileDiff> layers, long revision) {
                                     path,
                                     value,
                                     Objects.requireNonNull(
-                                            files.get(item.path("file").asText()))))));
+                                            files.get(item.path("file").asString("")))))));
         }
         SortedMap<String, JsonNode> writes = new TreeMap<>();
         json.path("stores").forEachEntry(writes::put);
-        json.path("deletes").forEach(entry -> writes.put(entry.asText(), MissingNode.getInstance()));
+        json.path("deletes").forEach(entry -> writes.put(entry.asString(""), MissingNode.getInstance()));
         return new LayerDiff(items, writes);
     }
 }

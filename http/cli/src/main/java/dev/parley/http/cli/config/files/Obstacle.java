@@ -1,8 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.EmergencyOption;
 import dev.parley.http.cli.shared.client.SuggestedStages;
@@ -11,6 +8,9 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.data.Key;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A reason why a valid change would be refused, as a dry run reports it.
@@ -25,7 +25,7 @@ public record Obstacle(String type, String path, SuggestedStages stages) {
         return plan.path("obstacles")
                 .valueStream()
                 .map(json -> new Obstacle(
-                        json.path("type").asText(), json.path("path").asText(), stages))
+                        json.path("type").asString(""), json.path("path").asString(""), stages))
                 .toList();
     }
 

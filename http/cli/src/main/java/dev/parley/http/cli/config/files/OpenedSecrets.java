@@ -1,9 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.LayerNames;
@@ -15,6 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Seals the secrets of an export again, so that applying the export never stores them as plain text. The <em>location</em> of a secret is
@@ -81,7 +81,7 @@ public final class OpenedSecrets {
                     .put(
                             "layer",
                             LayerPath.split(location).map(LayerPath::layer).orElse(""))
-                    .put("value", scalar.asText());
+                    .put("value", scalar.asString("null"));
             return command.post("/v1/config-seals", request).json().path("sealed");
         }));
     }

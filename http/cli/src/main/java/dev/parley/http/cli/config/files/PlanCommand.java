@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.parley.http.cli.shared.client.Stages;
 import dev.parley.http.cli.shared.client.StrictOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -12,6 +11,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ArrayNode;
 
 /** {@code parley config plan}. It needs only the permission to read, so a pull request can run it without a write token. */
 @Command(

@@ -1,9 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.ConfigVariables;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LineForms;
@@ -23,6 +19,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a plan means for applications, as a node has computed it.
@@ -48,7 +48,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     public boolean isDestructive() {
         return plan.path("warnings")
                 .valueStream()
-                .anyMatch(warning -> LOSSES.contains(warning.path("type").asText()));
+                .anyMatch(warning -> LOSSES.contains(warning.path("type").asString("")));
     }
 
     public boolean needsRollout() {
@@ -62,7 +62,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
 
     public void addTo(ObjectNode report) {
         if (json.isObject()) {
-            ObjectNode effect = json.deepCopy();
+            ObjectNode effect = (ObjectNode) json.deepCopy();
             effect.path("affected").forEach(affected -> {
                 if (affected.path("values") instanceof ArrayNode values) {
                     IntStream.range(0, values.size())
@@ -82,13 +82,13 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
         record Change(String application, String summary, List<String> values) {}
         Map<Change, List<String>> profiles = new LinkedHashMap<>();
         for (JsonNode affected : json.path("affected")) {
-            String application = affected.path("application").asText();
+            String application = affected.path("application").asString("");
             profiles.computeIfAbsent(
                             affected.path("values").isEmpty()
                                     ? new Change(application, summary(affected), List.of())
                                     : new Change(application, "", valueLines(affected)),
                             absent -> new ArrayList<>())
-                    .add(affected.path("profile").asText());
+                    .add(affected.path("profile").asString(""));
         }
         List<String> lines = new ArrayList<>();
         Map<List<String>, List<String>> readersByValues = new LinkedHashMap<>();
@@ -118,12 +118,12 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     }
 
     private Optional<String> count(String field) {
-        int count = json.path(field).asInt();
+        int count = json.path(field).asInt(0);
         return count == 0 ? Optional.empty() : Optional.of(count + (count == 1 ? " profile" : " profiles"));
     }
 
     private static ValuePair valuePair(JsonNode value) {
-        return new ValuePair(value.path("name").asText(), value, "from", "to");
+        return new ValuePair(value.path("name").asString(""), value, "from", "to");
     }
 
     private static List<String> valueLines(JsonNode affected) {
@@ -132,7 +132,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
                 .limit(VALUES_SHOWN_MAX)
                 .flatMap(value -> valuePair(value).lines("").stream())
                 .collect(Collectors.toCollection(ArrayList::new));
-        int more = affected.path("differences").asInt()
+        int more = affected.path("differences").asInt(0)
                 - Math.min(affected.path("values").size(), VALUES_SHOWN_MAX);
         if (more > 0) {
             lines.add("and " + more + " more");
@@ -151,7 +151,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
                 .flatMap(names -> names)
                 .limit(NAMES_SHOWN_MAX)
                 .collect(Collectors.toCollection(ArrayList::new));
-        int more = affected.path("differences").asInt() - parts.size();
+        int more = affected.path("differences").asInt(0) - parts.size();
         if (more > 0) {
             parts.add("and " + more + " more");
         }
@@ -162,27 +162,27 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     }
 
     private static Stream<String> names(String mark, JsonNode names) {
-        return names.valueStream().map(name -> mark + PlanReport.shown(name.asText()));
+        return names.valueStream().map(name -> mark + PlanReport.shown(name.asString("")));
     }
 
     /** Each warning once, even if it concerns many profiles. */
     public List<String> warnings() {
         Set<String> problems = new HashSet<>();
         Set<String> warnings = new LinkedHashSet<>(NodeWarnings.inBody(plan));
-        if (json.path("instances_unknown").asBoolean()) {
+        if (json.path("instances_unknown").asBoolean(false)) {
             warnings.add(
                     "a node did not list its instances, so the effect may lack combinations of environments that they read");
         }
         for (JsonNode affected : json.path("affected")) {
             for (JsonNode problem : affected.path("problems")) {
-                if (problems.add(problem.asText())) {
+                if (problems.add(problem.asString(""))) {
                     warnings.add(undeliverable(
-                            affected.path("application").asText(),
-                            affected.path("profile").asText(),
-                            problem.asText()));
+                            affected.path("application").asString(""),
+                            affected.path("profile").asString(""),
+                            problem.asString("")));
                 }
             }
-            affected.path("warnings").forEach(warning -> warnings.add(warning.asText()));
+            affected.path("warnings").forEach(warning -> warnings.add(warning.asString("")));
         }
         return warnings.stream().map(ControlCharacters::escape).toList();
     }

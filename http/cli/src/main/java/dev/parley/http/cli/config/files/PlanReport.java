@@ -1,15 +1,15 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.plan.LayerDiff.Item;
 import dev.parley.http.plan.LayerDiff.Kind;
 import dev.parley.store.data.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Writes a plan for people and for programs. Neither form shows sealed text. */
 public final class PlanReport {
@@ -77,7 +77,7 @@ public final class PlanReport {
         String shortened = Texts.shortened(path, PATH_CHARS_MAX);
         boolean isPlain =
                 !path.isEmpty() && path.strip().equals(path) && path.chars().noneMatch(Character::isISOControl);
-        return isPlain ? shortened : TextNode.valueOf(shortened).toString();
+        return isPlain ? shortened : StringNode.valueOf(shortened).toString();
     }
 
     static ObjectNode json(FilePlan plan) {

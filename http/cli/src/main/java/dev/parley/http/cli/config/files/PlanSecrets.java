@@ -1,7 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.appconfig.EntryLeaf;
 import dev.parley.http.plan.FileValue;
@@ -12,10 +10,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Keeps passwords out of a plan, which often ends up in the log of a pipeline, and warns of those that are not sealed. */
 public final class PlanSecrets {
-    static final TextNode HIDDEN = TextNode.valueOf("(hidden)");
+    static final StringNode HIDDEN = StringNode.valueOf("(hidden)");
 
     /** Only the end of a name counts, so that {@code token-uri} and {@code password.min-length} do not match. */
     private static final Pattern SECRET_NAME =
@@ -121,7 +121,7 @@ public final class PlanSecrets {
     }
 
     private static boolean looksSecret(EntryLeaf leaf) {
-        String text = leaf.value().asText();
+        String text = leaf.value().asString("");
         return !leaf.isSealed()
                 && !HARMLESS.matcher(text).matches()
                 && (SECRET_NAME.matcher(leaf.key()).find()

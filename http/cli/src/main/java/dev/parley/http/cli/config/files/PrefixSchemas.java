@@ -1,12 +1,12 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.message.Percent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /** Reads and writes the schemas of prefixes, which are not entries and so cannot be part of a release. */
 public final class PrefixSchemas {
@@ -19,7 +19,7 @@ public final class PrefixSchemas {
                 .json()
                 .path("items")
                 .valueStream()
-                .map(item -> item.path("prefix").asText())
+                .map(item -> item.path("prefix").asString(""))
                 .filter(isSelected)
                 .forEach(prefix -> schemas.put(prefix, command.get(url(prefix)).json()));
         return schemas;

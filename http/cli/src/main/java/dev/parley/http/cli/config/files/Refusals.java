@@ -1,11 +1,11 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Rewords a node's refusal of a release for somebody who edited files, not paths. */
 final class Refusals {
@@ -26,11 +26,11 @@ final class Refusals {
         ObjectNode problem = failure.problem().deepCopy();
         List<String> lines = new ArrayList<>();
         for (JsonNode error : problem.path("errors")) {
-            String rule = error.path("rule").asText();
+            String rule = error.path("rule").asString("");
             lines.add(
                     problem.has("proposal")
                             ? rule
-                            : plan.explain(error).orElse(error.path("field").asText() + ": " + rule));
+                            : plan.explain(error).orElse(error.path("field").asString("") + ": " + rule));
         }
         if (lines.isEmpty()) {
             return failure;

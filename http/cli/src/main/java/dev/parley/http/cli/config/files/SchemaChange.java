@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.plan.LayerDiff;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** A schema in a file that differs from the stored schema of its application or prefix. */
 record SchemaChange(LayerDiff.Kind kind, String path, FileSet.Schema wanted) {

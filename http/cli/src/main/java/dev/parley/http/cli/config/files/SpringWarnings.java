@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.NumberKeys;
 import dev.parley.http.appconfig.PropertyNames;
@@ -23,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Warns where Spring would get something else from one layer than from the layer's files. Only a file shows that Spring may be a reader, so
@@ -148,7 +148,7 @@ final class SpringWarnings {
     private static List<String> profilesIn(JsonNode value) {
         return (value.isArray() ? value.valueStream() : Stream.of(value))
                 .filter(element -> !element.isNull())
-                .flatMap(element -> Arrays.stream(element.asText().split(",", -1)))
+                .flatMap(element -> Arrays.stream(element.asString("").split(",", -1)))
                 .map(String::strip)
                 .filter(LayerNames::isProfile)
                 .toList();

@@ -1,14 +1,15 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.store.data.Texts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Two versions of one value in a node's plan, with their secrets and passwords hidden.
@@ -48,7 +49,8 @@ public record ValuePair(String name, JsonNode item, String before, String after)
         Map<String, JsonNode> fromParts = parts(name, from);
         Map<String, JsonNode> toParts = parts(name, to);
         List<String> changed = fromParts.keySet().stream()
-                .filter(part -> !Objects.equals(fromParts.get(part), toParts.get(part)))
+                .filter(part -> !JsonEquality.sameIgnoringScale(
+                        fromParts.get(part), toParts.getOrDefault(part, MissingNode.getInstance())))
                 .toList();
         if (changed.size() == 1 && fromParts.keySet().equals(toParts.keySet())) {
             String part = changed.getFirst();
@@ -79,7 +81,7 @@ public record ValuePair(String name, JsonNode item, String before, String after)
 
     /** A copy of the item that may be printed. */
     public ObjectNode masked() {
-        ObjectNode copy = item.deepCopy();
+        ObjectNode copy = (ObjectNode) item.deepCopy();
         Stream.of(before, after)
                 .filter(item::has)
                 .forEach(field -> copy.set(field, JsonValues.masked(redacted(field))));

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.config.protection;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.ListedScope;
@@ -20,6 +18,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The subcommands of {@code parley config} that set, remove and list protections and freezes. */
 public final class ProtectionCommands {
@@ -41,13 +41,13 @@ public final class ProtectionCommands {
 
     private static String rules(JsonNode protection) {
         List<String> rules = new ArrayList<>();
-        rules.add(ReviewText.approvals(protection.path("approvals").asInt(), protection.path("approvers")));
+        rules.add(ReviewText.approvals(protection.path("approvals").asInt(0), protection.path("approvers")));
         if (!protection.path("except").isEmpty()) {
             rules.add("except for " + Fields.cell(protection.path("except")));
         }
-        if (protection.path("staged").asBoolean()) {
+        if (protection.path("staged").asBoolean(false)) {
             rules.add("a roll-out whose first stage lasts at least "
-                    + protection.path("min_duration").asText());
+                    + protection.path("min_duration").asString(""));
         }
         if (!protection.path("stages").isEmpty()) {
             rules.add("default stages " + Stages.text(protection.path("stages")));
@@ -205,14 +205,14 @@ public final class ProtectionCommands {
         private void notePausedRollouts() {
             JsonNode freezes = get(FREEZES).json().path("items");
             for (JsonNode rollout : get("/v1/config-rollouts").json().path("items")) {
-                if (!rollout.path("state").asText().equals("paused")) {
+                if (!rollout.path("state").asString("").equals("paused")) {
                     continue;
                 }
-                String id = rollout.path("id").asText();
+                String id = rollout.path("id").asString("");
                 if (!rollout.has("cause")) {
                     // An older node records no cause, so only the user can tell whether it was the freeze.
                     note("roll-out " + id + " is still paused" + ReviewText.optional(": ", rollout.path("reason")));
-                } else if (rollout.path("cause").asText().equals("freeze") && !isFrozen(rollout, freezes)) {
+                } else if (rollout.path("cause").asString("").equals("freeze") && !isFrozen(rollout, freezes)) {
                     note("roll-out " + id + " is still paused; to resume it: parley config rollout continue " + id);
                 }
             }
@@ -221,7 +221,7 @@ public final class ProtectionCommands {
         private static boolean isFrozen(JsonNode rollout, JsonNode freezes) {
             return freezes.valueStream().anyMatch(freeze -> rollout.path("paths")
                     .valueStream()
-                    .anyMatch(path -> ListedScope.covers(freeze, path.asText())));
+                    .anyMatch(path -> ListedScope.covers(freeze, path.asString(""))));
         }
     }
 
@@ -235,7 +235,7 @@ public final class ProtectionCommands {
         }
 
         private static String line(JsonNode freeze) {
-            return ScopeOptions.textOf(freeze) + "  since " + freeze.path("at").asText()
+            return ScopeOptions.textOf(freeze) + "  since " + freeze.path("at").asString("")
                     + ReviewText.optional("  by ", freeze.path("author"))
                     + ReviewText.optional("  ", freeze.path("comment"));
         }

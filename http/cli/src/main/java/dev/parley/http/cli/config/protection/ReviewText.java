@@ -1,8 +1,5 @@
 package dev.parley.http.cli.config.protection;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.config.files.ChangedValue;
 import dev.parley.http.cli.config.files.JsonValues;
@@ -16,6 +13,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Describes reviews for people. An approver decides on the basis of this text, so the details shorten nothing, and they escape the characters
@@ -31,19 +31,20 @@ public final class ReviewText {
         List<String> parts = new ArrayList<>();
         if (change.has("review")) {
             parts.add("approved by " + Fields.cell(change.path("approved_by")) + " in review "
-                    + change.path("review").asText());
+                    + change.path("review").asString(""));
         }
         if (!change.path("untried_accepted_by").isEmpty()) {
             // Without access control, the user has no name.
             String users = change.path("untried_accepted_by")
                     .valueStream()
-                    .filter(user -> !user.asText().isEmpty())
+                    .filter(user -> !user.asString("").isEmpty())
                     .map(Fields::cell)
                     .collect(Collectors.joining(", "));
             parts.add("untried targets accepted" + (users.isEmpty() ? "" : " by " + users));
         }
         if (change.has("restores")) {
-            parts.add("rolled back to revision " + change.path("restores").asText() + " with the incident permission");
+            parts.add("rolled back to revision " + change.path("restores").asString("")
+                    + " with the incident permission");
         }
         if (change.has("emergency")) {
             parts.add("emergency" + optional(" declared by ", change.path("emergency_by"))
@@ -62,18 +63,18 @@ public final class ReviewText {
             if (isReverted(copy)) {
                 ((ObjectNode) copy).put("state", "reverted");
             }
-            ArrayNode subjects = copy.path("paths").deepCopy();
+            ArrayNode subjects = (ArrayNode) copy.path("paths").deepCopy();
             copy.path("schemas")
                     .forEach(schema ->
-                            subjects.add("schema of " + schema.path("prefix").asText()));
+                            subjects.add("schema of " + schema.path("prefix").asString("")));
             ((ObjectNode) copy).set("changes", subjects);
         }
         return copies;
     }
 
     public static String line(JsonNode review) {
-        int omitted = review.path("count").asInt() - review.path("paths").size();
-        return review.path("id").asText() + "  " + review.path("state").asText()
+        int omitted = review.path("count").asInt(0) - review.path("paths").size();
+        return review.path("id").asString("") + "  " + review.path("state").asString("")
                 + optional("  by ", review.path("author"))
                 + (review.path("paths").isEmpty() ? "" : "  " + Fields.cell(review.path("paths")))
                 + (omitted > 0 ? " and " + omitted + " more" : "")
@@ -87,7 +88,7 @@ public final class ReviewText {
     }
 
     private static String rolloutOutcome(JsonNode review) {
-        String state = review.path("rollout_state").asText();
+        String state = review.path("rollout_state").asString("");
         return switch (state) {
             case "paused" -> ", which is paused";
             case "finished" -> ", which has finished";
@@ -103,29 +104,29 @@ public final class ReviewText {
     }
 
     public static String status(JsonNode review) {
-        String state = review.path("state").asText();
+        String state = review.path("state").asString("");
         String outcome =
                 switch (state) {
                     case "open" ->
                         "still needs "
-                                + approvals(review.path("approvals_missing").asInt(), review.path("approver_roles"));
+                                + approvals(review.path("approvals_missing").asInt(0), review.path("approver_roles"));
                     case "applied" ->
                         review.has("rollout")
-                                ? "started roll-out " + review.path("rollout").asText() + rolloutOutcome(review)
+                                ? "started roll-out " + review.path("rollout").asString("") + rolloutOutcome(review)
                                 : "was applied as revision "
-                                        + review.path("revision").asText();
+                                        + review.path("revision").asString("");
                     case "rejected" -> "was rejected" + optional(" by ", review.path("rejected_by"));
                     default -> "is " + state;
                 };
-        return "review " + review.path("id").asText() + " " + outcome + optional(": ", review.path("reason"));
+        return "review " + review.path("id").asString("") + " " + outcome + optional(": ", review.path("reason"));
     }
 
     /** @param effect the lines that say what the affected services get */
     public static List<String> details(JsonNode review, List<String> effect) {
         List<String> lines = new ArrayList<>();
         lines.add(status(review));
-        lines.add("requested by " + review.path("author").asText() + " at "
-                + review.path("at").asText() + optional(": ", review.path("comment")));
+        lines.add("requested by " + review.path("author").asString("") + " at "
+                + review.path("at").asString("") + optional(": ", review.path("comment")));
         if (!review.path("approved_by").isEmpty()) {
             lines.add("approved by " + Fields.cell(review.path("approved_by")));
         }
@@ -146,13 +147,13 @@ public final class ReviewText {
             lines.add("the schemas that the review attached are still in force");
         }
         lines.addAll(effect);
-        boolean isOpen = review.path("state").asText().equals("open");
+        boolean isOpen = review.path("state").asString("").equals("open");
         Targets.of(review)
                 .untriedInFull()
                 .ifPresent(untried -> lines.add(untried + (isOpen ? "; the approval accepts them" : "")));
-        if (review.path("may_approve").asBoolean()) {
+        if (review.path("may_approve").asBoolean(false)) {
             lines.add("to approve it: parley config review approve "
-                    + review.path("id").asText());
+                    + review.path("id").asString(""));
         }
         return lines.stream().map(ReviewText::escaped).toList();
     }
@@ -168,10 +169,10 @@ public final class ReviewText {
     }
 
     private static List<String> change(JsonNode change) {
-        String path = change.path("path").asText();
+        String path = change.path("path").asString("");
         JsonNode current = change.path("current");
         JsonNode value = change.path("value");
-        if (change.path("delete").asBoolean()) {
+        if (change.path("delete").asBoolean(false)) {
             return List.of("- " + path + (current.isMissingNode() ? "" : "  " + JsonValues.shown(current)));
         }
         if (value.isMissingNode()) {
@@ -191,14 +192,14 @@ public final class ReviewText {
     }
 
     private static String schemaChange(JsonNode edit) {
-        String subject = "schema of " + edit.path("prefix").asText();
+        String subject = "schema of " + edit.path("prefix").asString("");
         String current = edit.has("current_omitted")
                 ? "(not shown)"
                 : edit.path("current").toString();
-        if (edit.path("delete").asBoolean()) {
+        if (edit.path("delete").asBoolean(false)) {
             return "- " + subject + (current.isEmpty() ? "" : "  " + current);
         }
-        String forced = edit.path("force").asBoolean() ? "  even if existing values violate it" : "";
+        String forced = edit.path("force").asBoolean(false) ? "  even if existing values violate it" : "";
         if (!edit.has("schema")) {
             return "~ " + subject + forced;
         }
@@ -208,12 +209,12 @@ public final class ReviewText {
     }
 
     private static List<String> secrets(JsonNode value) {
-        if (value.isContainerNode()) {
+        if (value.isContainer()) {
             return value.valueStream()
                     .flatMap(member -> secrets(member).stream())
                     .toList();
         }
-        return SealedText.occursIn(value) ? List.of(value.asText()) : List.of();
+        return SealedText.occursIn(value) ? List.of(value.asString("")) : List.of();
     }
 
     /** Pipes get these escapes too, so their form is released. */
@@ -230,6 +231,6 @@ public final class ReviewText {
 
     /** The text with its introduction, or nothing if the text is absent or empty. */
     static String optional(String introduction, JsonNode text) {
-        return text.asText().isEmpty() ? "" : introduction + Fields.cell(text);
+        return text.asString("").isEmpty() ? "" : introduction + Fields.cell(text);
     }
 }

@@ -1,8 +1,5 @@
 package dev.parley.http.cli.config.protection;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -17,6 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** The part of the configuration that a protection or a freeze covers: some profiles, or one prefix. */
 final class ScopeOptions {
@@ -58,12 +58,12 @@ final class ScopeOptions {
     /** The scope of a stored protection or freeze. */
     static String textOf(JsonNode item) {
         return item.has("profile")
-                ? "profile " + item.path("profile").asText()
-                : prefixText(item.path("prefix").asText());
+                ? "profile " + item.path("profile").asString("")
+                : prefixText(item.path("prefix").asString(""));
     }
 
     private static String prefixText(String prefix) {
-        return prefix.isEmpty() ? "everything" : "prefix " + Fields.cell(TextNode.valueOf(prefix));
+        return prefix.isEmpty() ? "everything" : "prefix " + Fields.cell(StringNode.valueOf(prefix));
     }
 
     /** Looks for signs that the scope covers less than the user thinks. A mistyped name would otherwise leave production open. */
@@ -78,7 +78,7 @@ final class ScopeOptions {
     private List<String> profileWarnings(AskingCommand command) {
         Set<String> known = new TreeSet<>();
         for (JsonNode application : command.get("/v1/config-apps").json().path("applications")) {
-            application.path("profiles").forEach(profile -> known.add(profile.asText()));
+            application.path("profiles").forEach(profile -> known.add(profile.asString("")));
         }
         return profiles.stream()
                 .filter(profile -> !known.contains(profile))

@@ -1,12 +1,12 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterables;
 import dev.parley.http.cli.config.files.ValuePair;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Summarizes the effect of a plan in at most two lines, such as {@code orders (prod): db.pool 20 -> 30}. */
 final class BriefEffect {
@@ -23,16 +23,16 @@ final class BriefEffect {
             if (!affected.path("values").isEmpty()) {
                 readersByValues
                         .computeIfAbsent(values(affected), absent -> new LinkedHashMap<>())
-                        .computeIfAbsent(affected.path("application").asText(), absent -> new ArrayList<>())
-                        .add(affected.path("profile").asText());
+                        .computeIfAbsent(affected.path("application").asString(""), absent -> new ArrayList<>())
+                        .add(affected.path("profile").asString(""));
             }
         }
         if (readersByValues.isEmpty()) {
-            boolean isUnaffected = effect.path("unaffected").asInt() > 0
-                    && effect.path("omitted").asInt() == 0
+            boolean isUnaffected = effect.path("unaffected").asInt(0) > 0
+                    && effect.path("omitted").asInt(0) == 0
                     && effect.path("affected")
                             .valueStream()
-                            .allMatch(each -> each.path("differences").asInt() == 0);
+                            .allMatch(each -> each.path("differences").asInt(0) == 0);
             return isUnaffected ? List.of("every service keeps its values") : List.of();
         }
         List<String> lines = new ArrayList<>();
@@ -57,9 +57,9 @@ final class BriefEffect {
         List<String> shown = affected.path("values")
                 .valueStream()
                 .limit(VALUES_MAX)
-                .map(value -> new ValuePair(value.path("name").asText(), value, "from", "to").brief())
+                .map(value -> new ValuePair(value.path("name").asString(""), value, "from", "to").brief())
                 .toList();
-        return listed(shown, affected.path("differences").asInt());
+        return listed(shown, affected.path("differences").asInt(0));
     }
 
     private static String listed(List<String> shown, int count) {

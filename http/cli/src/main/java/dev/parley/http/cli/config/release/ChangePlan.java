@@ -1,9 +1,5 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.config.files.PlanEffect;
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.config.files.ValuePair;
@@ -17,6 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a change will do, as a node has planned it. The command line only shows a plan, and sends its release back. */
 public record ChangePlan(JsonNode json, PlanEffect effect) {
@@ -48,7 +48,7 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
     }
 
     long revision() {
-        return json.path("revision").asLong();
+        return json.path("revision").asLong(0);
     }
 
     /** The body of the release, roll-out or review that carries out the plan. */
@@ -59,7 +59,7 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
     }
 
     String defaultComment() {
-        return json.path("comment").asText();
+        return json.path("comment").asString("");
     }
 
     public boolean isDestructive() {
@@ -74,8 +74,8 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
     Optional<String> warning(String type) {
         return json.path("warnings")
                 .valueStream()
-                .filter(warning -> warning.path("type").asText().equals(type))
-                .map(warning -> warning.path("message").asText())
+                .filter(warning -> warning.path("type").asString("").equals(type))
+                .map(warning -> warning.path("message").asString(""))
                 .findFirst();
     }
 
@@ -96,8 +96,8 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
     /** The paths that the change deletes, as far as they are stored. */
     public List<String> deletedPaths() {
         return entries()
-                .filter(entry -> entry.path("type").asText().equals("delete"))
-                .map(entry -> PlanReport.shown(entry.path("path").asText()))
+                .filter(entry -> entry.path("type").asString("").equals("delete"))
+                .map(entry -> PlanReport.shown(entry.path("path").asString("")))
                 .toList();
     }
 
@@ -118,19 +118,19 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
     }
 
     private static List<String> lines(JsonNode entry) {
-        var values = new ValuePair(entry.path("path").asText(), entry, "from", "to");
+        var values = new ValuePair(entry.path("path").asString(""), entry, "from", "to");
         return values.lines(
                 entry.has("inherited_from")
-                        ? " (from " + entry.path("inherited_from").asText() + ")"
+                        ? " (from " + entry.path("inherited_from").asString("") + ")"
                         : "");
     }
 
     private List<String> remainingLines() {
         List<String> lines = new ArrayList<>();
         for (JsonNode item : json.path("remaining")) {
-            var values = new ValuePair(item.path("name").asText(), item, "target", "source");
+            var values = new ValuePair(item.path("name").asString(""), item, "target", "source");
             String reason =
-                    switch (item.path("reason").asText()) {
+                    switch (item.path("reason").asString("")) {
                         case "secret" -> "a secret is copied only if you name it";
                         case "inherited" -> "the source inherits its value, which is copied only if you name it";
                         case "only-in-target" -> "only in the target";
@@ -153,10 +153,10 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
         List.of("add", "change", "delete").forEach(type -> shown.put(type, count(type)));
         ArrayNode entries = shown.putArray("entries");
         entries()
-                .forEach(
-                        entry -> entries.add(new ValuePair(entry.path("path").asText(), entry, "from", "to").masked()));
+                .forEach(entry ->
+                        entries.add(new ValuePair(entry.path("path").asString(""), entry, "from", "to").masked()));
         json.path("remaining").forEach(item -> shown.withArrayProperty("remaining")
-                .add(new ValuePair(item.path("name").asText(), item, "target", "source").masked()));
+                .add(new ValuePair(item.path("name").asString(""), item, "target", "source").masked()));
         if (!json.path("rollouts").isEmpty()) {
             shown.set("rollouts", json.path("rollouts"));
         }
@@ -167,7 +167,7 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
 
     private long count(String type) {
         return entries()
-                .filter(entry -> entry.path("type").asText().equals(type))
+                .filter(entry -> entry.path("type").asString("").equals(type))
                 .count();
     }
 }

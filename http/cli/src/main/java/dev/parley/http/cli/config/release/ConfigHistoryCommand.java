@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.protection.ReviewText;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley config history}. */
 @Command(
@@ -89,7 +89,7 @@ public final class ConfigHistoryCommand extends AskingCommand {
                 : profiles.stream().map(profile -> LayerNames.prefix(name, profile));
         ownPrefixes
                 .filter(own -> items.stream()
-                        .noneMatch(item -> item.path("path").asText().startsWith(own)))
+                        .noneMatch(item -> item.path("path").asString("").startsWith(own)))
                 .forEach(own -> note("this part of the history has no changes below " + own));
     }
 
@@ -161,16 +161,16 @@ public final class ConfigHistoryCommand extends AskingCommand {
 
     /** Scripts split a line at two spaces, so anything new must follow the existing fields. */
     private static String line(JsonNode item) {
-        if (item.path("type").asText().equals("rollout")) {
-            return item.path("revision") + "  " + item.path("at").asText() + "  "
-                    + item.path("path").asText() + " in roll-out "
-                    + item.path("rollout").asText() + ": "
-                    + item.path("state").asText() + ", stage " + item.path("stage")
+        if (item.path("type").asString("").equals("rollout")) {
+            return item.path("revision") + "  " + item.path("at").asString("") + "  "
+                    + item.path("path").asString("") + " in roll-out "
+                    + item.path("rollout").asString("") + ": "
+                    + item.path("state").asString("") + ", stage " + item.path("stage")
                     + words("  ", item.path("reason")) + authorization(item) + stagedValues(item);
         }
-        boolean put = item.path("type").asText().equals("put");
-        return item.path("revision") + "  " + item.path("at").asText() + "  "
-                + item.path("path").asText() + (put ? " = " + item.path("value") : " deleted")
+        boolean put = item.path("type").asString("").equals("put");
+        return item.path("revision") + "  " + item.path("at").asString("") + "  "
+                + item.path("path").asString("") + (put ? " = " + item.path("value") : " deleted")
                 + words("  by ", item.path("author")) + words("  ", item.path("comment")) + authorization(item)
                 + (item.has("previous") ? "  (was " + item.path("previous") + ")" : "");
     }
@@ -189,13 +189,13 @@ public final class ConfigHistoryCommand extends AskingCommand {
 
     private static String authorization(JsonNode item) {
         // The history shows the author of a roll-out only here, beside those who authorized it.
-        String author = item.path("type").asText().equals("rollout") ? words("  by ", item.path("author")) : "";
+        String author = item.path("type").asString("").equals("rollout") ? words("  by ", item.path("author")) : "";
         return ReviewText.authorization(item)
                 .map(text -> author + "  (" + text + ")")
                 .orElse("");
     }
 
     private static String words(String before, JsonNode text) {
-        return text.isMissingNode() ? "" : before + text.asText();
+        return text.isMissingNode() ? "" : before + text.asString("");
     }
 }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Walks through the history of a path or prefix, newest first, and fetches further pages as they are needed. */
 public final class HistoryCursor {
@@ -40,10 +40,10 @@ public final class HistoryCursor {
     private void add(JsonNode page) {
         for (JsonNode item : page.path("items")) {
             items.add(item);
-            dates.addOlder(item.path("revision").asLong(), timeOf(List.of(item)));
+            dates.addOlder(item.path("revision").asLong(0), timeOf(List.of(item)));
         }
-        next = page.path("next").asLong();
-        completeSince = page.path("complete_since").asLong();
+        next = page.path("next").asLong(0);
+        completeSince = page.path("complete_since").asLong(0);
     }
 
     /** The revision of the next item; 0 at the end of the history. */
@@ -51,7 +51,7 @@ public final class HistoryCursor {
         while (items.isEmpty() && next > 0) {
             fetchPage();
         }
-        return items.isEmpty() ? 0 : items.element().path("revision").asLong();
+        return items.isEmpty() ? 0 : items.element().path("revision").asLong(0);
     }
 
     private void fetchPage() {
@@ -69,7 +69,7 @@ public final class HistoryCursor {
     /** Removes and returns the items of a revision, if they come next. */
     List<JsonNode> take(long revision) {
         List<JsonNode> taken = new ArrayList<>();
-        while (!items.isEmpty() && items.element().path("revision").asLong() == revision) {
+        while (!items.isEmpty() && items.element().path("revision").asLong(0) == revision) {
             taken.add(items.remove());
         }
         return taken;
@@ -96,6 +96,6 @@ public final class HistoryCursor {
     }
 
     static Instant timeOf(List<JsonNode> revision) {
-        return Instant.parse(revision.getFirst().path("at").asText());
+        return Instant.parse(revision.getFirst().path("at").asString(""));
     }
 }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.Obstacle;
 import dev.parley.http.cli.shared.client.AskingCommand;
@@ -14,6 +13,7 @@ import dev.parley.http.cli.shared.terminal.FreeText;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A command that has a node plan a change, and then either prints the plan or publishes its release as {@code apply} does. */
 public abstract class PlannedCommand extends AskingCommand {

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.UnsealOption;
@@ -12,6 +11,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config promote}. */
 @Command(
@@ -67,7 +67,7 @@ public final class PromoteCommand extends PlannedCommand {
     }
 
     private CommandFailure withAdvice(CommandFailure failure) {
-        if (failure.problem().path("field").asText().equals("/promote/names")) {
+        if (failure.problem().path("field").asString("").equals("/promote/names")) {
             return failure.withAdvice(
                     "To list the names, run: parley config explain " + application + " --env " + from);
         }

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import java.util.List;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code rollback} and {@code undo} share: both publish earlier values again. */
 abstract class RevertingCommand extends PlannedCommand {

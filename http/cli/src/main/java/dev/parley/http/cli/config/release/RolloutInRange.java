@@ -1,9 +1,9 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.config.files.PlanReport;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** A roll-out that is under way where a change applies. @param isAborted whether a rollback aborts it */
 record RolloutInRange(String id, List<String> paths, boolean isAborted) {
@@ -14,9 +14,9 @@ record RolloutInRange(String id, List<String> paths, boolean isAborted) {
         return response.path("rollouts")
                 .valueStream()
                 .map(item -> new RolloutInRange(
-                        item.path("id").asText(),
-                        item.path("paths").valueStream().map(JsonNode::asText).toList(),
-                        item.path("action").asText().equals("abort")))
+                        item.path("id").asString(""),
+                        item.path("paths").valueStream().map(JsonNode::asString).toList(),
+                        item.path("action").asString("").equals("abort")))
                 .toList();
     }
 

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.RolloutStates;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code parley config undo}. */
 @Command(
@@ -51,9 +51,9 @@ public final class UndoCommand extends RevertingCommand {
         JsonNode problem = failure.problem();
         if (failure.type().equals("superseded") && problem.has("path")) {
             return Optional.of("To discard the later change, run: parley config rollback "
-                    + PlanReport.shown(problem.path("path").asText()) + " " + (revision - 1));
+                    + PlanReport.shown(problem.path("path").asString("")) + " " + (revision - 1));
         }
-        if (!problem.path("field").asText().equals("/undo/revision")) {
+        if (!problem.path("field").asString("").equals("/undo/revision")) {
             return Optional.empty();
         }
         JsonNode rollout = problem.path("rollout");
@@ -64,7 +64,7 @@ public final class UndoCommand extends RevertingCommand {
         return Optional.of(
                 RolloutStates.isUnderWay(rollout.path("state"))
                         ? "To revert it, run: parley config rollout abort "
-                                + rollout.path("id").asText()
+                                + rollout.path("id").asString("")
                         : "To list the releases, run: parley config history");
     }
 }

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.moving.consul;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.store.data.Texts;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * One key of an export.
@@ -22,7 +22,7 @@ record ConsulEntry(int number, String key, byte[] value, boolean hasFlags) {
 
     /** For messages. The quotes make spaces and control characters visible. */
     static String quoted(String key) {
-        return TextNode.valueOf(Texts.shortened(key, KEY_CHARS_SHOWN)).toString();
+        return StringNode.valueOf(Texts.shortened(key, KEY_CHARS_SHOWN)).toString();
     }
 
     /** For messages: the number of the entries, and the first keys. */

@@ -1,12 +1,6 @@
 package dev.parley.http.cli.moving.consul;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.config.files.format.ApparentFormat;
 import dev.parley.http.node.config.ConfigException;
@@ -27,6 +21,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * Reads the output of {@code consul kv export}: a JSON list of objects with {@code key}, {@code flags} and a {@code value} in base64. Like
@@ -45,7 +48,7 @@ final class ConsulExportReader {
     private static final Set<String> FIELDS = Set.of(
             "key", "flags", "value", "namespace", "partition", "lockindex", "createindex", "modifyindex", "session");
 
-    private static final JsonFactory JSON = JsonFactory.builder()
+    private static final JsonFactory JSON = JsonLimits.factory()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(8 * Limits.VALUE_BYTES_MAX)
                     .build())
@@ -88,12 +91,14 @@ final class ConsulExportReader {
         }
         var whole = new PushbackInputStream(input, ApparentFormat.HEAD_BYTES);
         whole.unread(head);
-        try (JsonParser parser = JSON.createParser(UserText.open(file, whole))) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), UserText.open(file, whole))) {
             try {
                 readLists(parser);
             } catch (StreamConstraintsException tooLong) {
                 throw error(parser, "entry " + number + " is too large");
-            } catch (JsonProcessingException malformed) {
+            } catch (JacksonIOException unreadable) {
+                throw unreadable.getCause();
+            } catch (JacksonException malformed) {
                 throw error(
                         parser, number == 0 ? NO_LIST : "the JSON is malformed or cut off in or after entry " + number);
             }
@@ -103,7 +108,7 @@ final class ConsulExportReader {
         return withoutRepetitions();
     }
 
-    private void readLists(JsonParser parser) throws IOException {
+    private void readLists(JsonParser parser) {
         if (parser.nextToken() == null) {
             throw new ConfigException(file + ": the input is empty; check that consul kv export succeeded");
         }
@@ -118,7 +123,7 @@ final class ConsulExportReader {
         } while (parser.nextToken() != null);
     }
 
-    private Map<String, Field> fields(JsonParser parser) throws IOException {
+    private Map<String, Field> fields(JsonParser parser) {
         if (parser.currentToken() != JsonToken.START_OBJECT) {
             throw error(parser, "entry " + number + " must be an object with the fields key, flags and value");
         }
@@ -135,7 +140,7 @@ final class ConsulExportReader {
             if (!type.isScalarValue()) {
                 throw error(parser, "entry " + number + " has a list or an object in the field " + name);
             }
-            if (fields.put(name, type == JsonToken.VALUE_NULL ? ABSENT : new Field(type, parser.getText())) != null) {
+            if (fields.put(name, type == JsonToken.VALUE_NULL ? ABSENT : new Field(type, parser.getString())) != null) {
                 throw error(parser, "entry " + number + " has the field " + name + " twice");
             }
         }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.moving.consul;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.kv.InputFile;
 import dev.parley.http.cli.moving.consul.KeyCopier.Write;
@@ -25,6 +24,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley import consul}. */
 @Command(

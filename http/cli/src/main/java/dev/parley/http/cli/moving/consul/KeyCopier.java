@@ -1,9 +1,5 @@
 package dev.parley.http.cli.moving.consul;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.data.Limits;
@@ -17,6 +13,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Copies entries into keys. It first compares all of them with what Parley has, and then writes those that are missing or differ, each on
@@ -67,7 +67,7 @@ final class KeyCopier {
                 if (!stored.isObject()
                         || !Arrays.equals(valueOf(stored), batch.get(i).value())) {
                     writes.add(
-                            new Write(batch.get(i), stored.path("mod_revision").asLong()));
+                            new Write(batch.get(i), stored.path("mod_revision").asLong(0)));
                 }
             }
             compared.addAndGet(batch.size());
@@ -77,8 +77,8 @@ final class KeyCopier {
 
     private static byte[] valueOf(JsonNode item) {
         return item.has("value_base64")
-                ? Base64.getDecoder().decode(item.path("value_base64").asText())
-                : item.path("value").asText().getBytes(StandardCharsets.UTF_8);
+                ? Base64.getDecoder().decode(item.path("value_base64").asString(""))
+                : item.path("value").asString("").getBytes(StandardCharsets.UTF_8);
     }
 
     void write(List<Write> writes) {
@@ -98,7 +98,7 @@ final class KeyCopier {
                         .put("key", write.entry().key())
                         .put("value_base64", write.entry().value());
             }
-            if (!transactions.apply(request).path("succeeded").asBoolean()) {
+            if (!transactions.apply(request).path("succeeded").asBoolean(false)) {
                 throw new CommandFailure(
                         ExitCode.FAILED,
                         "during the import, another client changed at least one of "

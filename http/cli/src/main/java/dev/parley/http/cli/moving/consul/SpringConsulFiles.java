@@ -2,8 +2,6 @@ package dev.parley.http.cli.moving.consul;
 
 import static dev.parley.http.cli.moving.consul.ConsulDocuments.PROPERTIES_FILE;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.PropertyNames;
@@ -25,6 +23,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Turns the keys that Spring Cloud Consul reads into files for {@code parley config apply --folders service/env}. Does no I/O.
@@ -135,7 +135,7 @@ final class SpringConsulFiles {
         Map<String, JsonNode> values = new TreeMap<>();
         layers.put(layer, values);
         if (documents.isEmpty()) {
-            byName.forEach((name, entry) -> values.put(name, TextNode.valueOf(text(entry))));
+            byName.forEach((name, entry) -> values.put(name, StringNode.valueOf(text(entry))));
             addProperties(layer, values);
             return;
         }
@@ -210,7 +210,7 @@ final class SpringConsulFiles {
 
     private static void addScalars(String name, JsonNode value, Map<String, JsonNode> into) {
         if (value.isEmpty()) {
-            into.put(name, value.isContainerNode() || value.isNull() ? TextNode.valueOf("") : value);
+            into.put(name, value.isContainer() || value.isNull() ? StringNode.valueOf("") : value);
         } else if (value.isObject()) {
             value.forEachEntry((key, member) -> addScalars(PropertyNames.join(name, key), member, into));
         } else {

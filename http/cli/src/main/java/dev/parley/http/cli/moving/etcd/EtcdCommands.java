@@ -1,7 +1,5 @@
 package dev.parley.http.cli.moving.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.ProgressLine;
@@ -30,6 +28,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley import etcd} and {@code parley export etcd}. */
 public final class EtcdCommands {
@@ -267,10 +267,10 @@ public final class EtcdCommands {
                 while (pieces.hasNext()) {
                     JsonNode message = pieces.next();
                     if (message.has("error")) {
-                        throw new MovingFailure(message.at("/error/message").asText(), false);
+                        throw new MovingFailure(message.at("/error/message").asString(""), false);
                     }
                     out.write(Base64.getDecoder()
-                            .decode(message.at("/result/blob").asText()));
+                            .decode(message.at("/result/blob").asString("")));
                 }
             } catch (IOException disk) {
                 throw FileFailure.ofWrite(file, disk);

@@ -1,15 +1,15 @@
 package dev.parley.http.cli.moving.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What is asked of a server of the etcd API, be it etcd or Parley. Any thread. */
 record EtcdServer(Gateway gateway) {
@@ -25,13 +25,13 @@ record EtcdServer(Gateway gateway) {
                 JSON.objectNode().put("key", permitted.start()).put("limit", 1).put("keys_only", true);
         return gateway.ask("/v3/kv/range", nothing.toString())
                 .at("/header/revision")
-                .asLong();
+                .asLong(0);
     }
 
     long count(Range range) {
         return gateway.ask("/v3/kv/range", over(range).put("count_only", true).toString())
                 .path("count")
-                .asLong();
+                .asLong(0);
     }
 
     /** @param revision 0 for the newest */
@@ -42,7 +42,9 @@ record EtcdServer(Gateway gateway) {
         List<Item> items = new ArrayList<>();
         answer.path("kvs").forEach(keyValue -> items.add(Item.of(keyValue)));
         return new Page(
-                items, answer.path("more").asBoolean(), answer.path("count").asLong());
+                items,
+                answer.path("more").asBoolean(false),
+                answer.path("count").asLong(0));
     }
 
     /**
@@ -80,8 +82,8 @@ record EtcdServer(Gateway gateway) {
         transaction.set("compare", comparisons);
         transaction.set("success", operations);
         JsonNode answer = gateway.ask("/v3/kv/txn", transaction.toString());
-        return answer.path("succeeded").asBoolean()
-                ? OptionalLong.of(answer.at("/header/revision").asLong())
+        return answer.path("succeeded").asBoolean(false)
+                ? OptionalLong.of(answer.at("/header/revision").asLong(0))
                 : OptionalLong.empty();
     }
 
@@ -104,16 +106,16 @@ record EtcdServer(Gateway gateway) {
         List<Long> leases = new ArrayList<>();
         gateway.ask("/v3/lease/leases", "{}")
                 .path("leases")
-                .forEach(lease -> leases.add(lease.path("ID").asLong()));
+                .forEach(lease -> leases.add(lease.path("ID").asLong(0)));
         return leases;
     }
 
     Optional<RemainingLease> lease(long id) {
         JsonNode answer = gateway.ask("/v3/lease/timetolive", lease("ID", id).toString());
-        long left = answer.path("TTL").asLong();
+        long left = answer.path("TTL").asLong(0);
         return left < 0
                 ? Optional.empty()
-                : Optional.of(new RemainingLease(id, answer.path("grantedTTL").asLong(), left));
+                : Optional.of(new RemainingLease(id, answer.path("grantedTTL").asLong(0), left));
     }
 
     private static ObjectNode lease(String field, long id) {

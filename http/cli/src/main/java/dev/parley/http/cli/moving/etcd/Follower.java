@@ -1,8 +1,5 @@
 package dev.parley.http.cli.moving.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -10,6 +7,9 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Watches a range of an etcd from a revision on. A watch that ends is begun again behind the last change that came, so none is missed;
@@ -71,13 +71,13 @@ final class Follower implements AutoCloseable {
     private boolean take(Iterator<JsonNode> messages) {
         while (!closed && messages.hasNext()) {
             JsonNode result = messages.next().path("result");
-            if (result.path("canceled").asBoolean()) {
+            if (result.path("canceled").asBoolean(false)) {
                 lost = Optional.of("etcd has compacted the changes after revision " + (next - 1));
                 return false;
             }
             for (JsonNode event : result.path("events")) {
-                boolean isDeletion = event.path("type").asText().equals("DELETE");
-                long revision = event.at("/kv/mod_revision").asLong();
+                boolean isDeletion = event.path("type").asString("").equals("DELETE");
+                long revision = event.at("/kv/mod_revision").asLong(0);
                 try {
                     events.put(new Event(revision, new Change(Item.of(event.path("kv")), isDeletion)));
                 } catch (InterruptedException interrupted) {

@@ -1,8 +1,8 @@
 package dev.parley.http.cli.moving.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Iterator;
+import tools.jackson.databind.JsonNode;
 
 /** The etcd API of a server, as JSON. Any thread. */
 public interface Gateway {

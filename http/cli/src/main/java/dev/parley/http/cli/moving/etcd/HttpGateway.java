@@ -1,9 +1,5 @@
 package dev.parley.http.cli.moving.etcd;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -23,6 +19,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
 
 /**
  * The JSON gateway of etcd or Parley. The first server that answers is used.
@@ -55,6 +57,10 @@ public record HttpGateway(
                             return reader.read(new Messages(messages));
                         } catch (UncheckedIOException broken) {
                             throw broken.getCause();
+                        } catch (JacksonIOException broken) {
+                            throw broken.getCause();
+                        } catch (JacksonException malformed) {
+                            throw new IOException(malformed.getMessage(), malformed);
                         }
                     },
                     refusal -> refused(path, refusal));
@@ -84,8 +90,8 @@ public record HttpGateway(
     private CommandFailure refused(String path, NodeRequest.Refusal refusal) {
         JsonNode json = SharedJson.read(refusal.body());
         String why = json.path("message")
-                .asText(json.path("detail")
-                        .asText(refusal.status() == 401 ? UNAUTHENTICATED : "HTTP " + refusal.status()));
+                .asString(json.path("detail")
+                        .asString(refusal.status() == 401 ? UNAUTHENTICATED : "HTTP " + refusal.status()));
         String message = path + " was refused by " + program + ": " + why;
         if (isEtcd() && refusal.status() == 404 && !json.has("message")) {
             message = "etcd does not serve its JSON gateway at /v3, which is disabled by default when etcd runs"
@@ -112,12 +118,8 @@ public record HttpGateway(
 
         @Override
         public boolean hasNext() {
-            try {
-                isNextBegun = isNextBegun || in.nextToken() != null;
-                return isNextBegun;
-            } catch (IOException broken) {
-                throw new UncheckedIOException(broken);
-            }
+            isNextBegun = isNextBegun || in.nextToken() != null;
+            return isNextBegun;
         }
 
         @Override
@@ -126,11 +128,7 @@ public record HttpGateway(
                 throw new UncheckedIOException(new IOException("the response ended unexpectedly"));
             }
             isNextBegun = false;
-            try {
-                return ONE_OF_SEVERAL.readTree(in);
-            } catch (IOException broken) {
-                throw new UncheckedIOException(broken);
-            }
+            return ONE_OF_SEVERAL.readTree(in);
         }
     }
 }

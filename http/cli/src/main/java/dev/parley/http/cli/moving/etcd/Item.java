@@ -1,10 +1,8 @@
 package dev.parley.http.cli.moving.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A key with what is compared of it.
@@ -21,17 +19,13 @@ record Item(byte[] key, byte[] value, long lease, long revision) {
         return new Item(
                 bytes(keyValue, "key"),
                 bytes(keyValue, "value"),
-                keyValue.path("lease").asLong(),
-                keyValue.path("mod_revision").asLong());
+                keyValue.path("lease").asLong(0),
+                keyValue.path("mod_revision").asLong(0));
     }
 
     private static byte[] bytes(JsonNode keyValue, String field) {
-        try {
-            JsonNode text = keyValue.path(field);
-            return text.isMissingNode() ? new byte[0] : text.binaryValue();
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        JsonNode text = keyValue.path(field);
+        return text.isMissingNode() ? new byte[0] : text.binaryValue();
     }
 
     boolean isSameAs(Item other) {

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.moving.etcd;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.etcd.snapshot.SnapshotReader;
 import dev.parley.store.data.ControlCharacters;
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The users and roles of a store. A move does not copy them, because the two stores hash passwords differently and because an import must
@@ -32,7 +32,7 @@ public record LeftBehind(List<String> users, List<String> roles, boolean isKnown
 
     private static List<String> names(Gateway server, String kind) {
         List<String> names = new ArrayList<>();
-        server.ask("/v3/auth/" + kind + "/list", "{}").path(kind + "s").forEach(name -> names.add(name.asText()));
+        server.ask("/v3/auth/" + kind + "/list", "{}").path(kind + "s").forEach(name -> names.add(name.asString("")));
         return names;
     }
 

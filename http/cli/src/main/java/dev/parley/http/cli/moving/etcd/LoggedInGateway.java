@@ -30,7 +30,7 @@ final class LoggedInGateway implements Gateway {
         try {
             token = Map.of(
                     "Authorization",
-                    anonymous.ask("/v3/auth/authenticate", login).path("token").asText());
+                    anonymous.ask("/v3/auth/authenticate", login).path("token").asString(""));
         } catch (MovingFailure failure) {
             if (!String.valueOf(failure.getMessage()).contains("authentication is not enabled")) {
                 throw failure;

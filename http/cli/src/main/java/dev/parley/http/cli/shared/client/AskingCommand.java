@@ -1,7 +1,5 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.ChangeFeed;
 import dev.parley.client.failover.RequestFailure;
 import dev.parley.client.failover.RequestTimeouts;
@@ -18,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A command that asks a running node and prints what it says. */
 public abstract class AskingCommand extends PrintingCommand {

@@ -1,11 +1,7 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +9,10 @@ import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The options that decide how a change of the configuration takes effect: at once, in stages, after a review, or as an emergency. */
 public final class ChangeOptions {
@@ -112,7 +112,7 @@ public final class ChangeOptions {
                     .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .readValue(value);
             return Endpoint.JSON.createObjectNode().put("path", path).set("value", json);
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw new CommandFailure(
                     ExitCode.FAILED, "the value must be JSON, so a string needs double quotes; nothing was changed");
         }
@@ -144,7 +144,8 @@ public final class ChangeOptions {
         try {
             return request.apply(emergency.addTo(url));
         } catch (CommandFailure failure) {
-            if (!rollout.hasStages() && failure.problem().path("field").asText().equals("/stages")) {
+            if (!rollout.hasStages()
+                    && failure.problem().path("field").asString("").equals("/stages")) {
                 throw new CommandFailure(
                         ExitCode.USAGE,
                         "a roll-out requires at least one stage, such as --stage 1:10m, unless a protection has default stages");
@@ -158,7 +159,7 @@ public final class ChangeOptions {
     private CommandFailure withAdvice(CommandFailure failure) {
         // A node that cannot read its state reports only the first obstacle, as the problem itself.
         Set<String> obstacles =
-                new HashSet<>(failure.problem().path("obstacles").findValuesAsText("type"));
+                new HashSet<>(failure.problem().path("obstacles").findValuesAsString("type"));
         obstacles.add(failure.type());
         boolean lacksReview = !isReview && obstacles.contains("needs-review");
         boolean lacksRollout = obstacles.contains("needs-rollout");
@@ -193,7 +194,7 @@ public final class ChangeOptions {
     }
 
     public String result(JsonNode answer) {
-        return answer.path(isDeferred() ? "id" : "revision").asText();
+        return answer.path(isDeferred() ? "id" : "revision").asString("");
     }
 
     /** The id of a review looks like a revision, so the user is told that nothing has changed yet. */
@@ -228,7 +229,7 @@ public final class ChangeOptions {
         JsonNode paths = answer.path("paths");
         String subject = paths.size() > 1
                 ? entries(paths.size())
-                : answer.path("path").asText(paths.path(0).asText("the configuration"));
+                : answer.path("path").asString(paths.path(0).asString("the configuration"));
         return isStaged()
                 ? "started roll-out " + result(answer) + " of " + subject
                         + "; to follow it, run: parley config rollout watch " + result(answer)

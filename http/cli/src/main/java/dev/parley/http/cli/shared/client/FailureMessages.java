@@ -1,7 +1,5 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.RequestFailure;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -10,6 +8,8 @@ import dev.parley.http.message.ProblemType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Turns a failed request into the message and the exit code of a command. */
 public final class FailureMessages {
@@ -28,7 +28,7 @@ public final class FailureMessages {
     static String describe(int status, JsonNode problem) {
         // A command may have sent other writes before, so the outcome is stated only for this request.
         String outcome =
-                switch (problem.path("outcome").asText()) {
+                switch (problem.path("outcome").asString("")) {
                     case "not-applied" -> " This request changed nothing.";
                     case "unknown" -> " This request may or may not have taken effect.";
                     default -> "";
@@ -40,8 +40,8 @@ public final class FailureMessages {
 
     /** A detail that is a full sentence makes the title redundant. Other details, such as a validator's, need the title. */
     private static String cause(JsonNode problem) {
-        String title = problem.path("title").asText("The request failed");
-        String detail = problem.path("detail").asText("").strip();
+        String title = problem.path("title").asString("The request failed");
+        String detail = problem.path("detail").asString("").strip();
         if (detail.isEmpty()) {
             return title;
         }
@@ -59,7 +59,7 @@ public final class FailureMessages {
                 .filter(last -> !failure.isInDoubt()
                         || (last.status() >= 500
                                 && last.problem().isObject()
-                                && !last.problem().path("outcome").asText().equals("not-applied")));
+                                && !last.problem().path("outcome").asString("").equals("not-applied")));
         if (decisive.isPresent()) {
             CommandFailure refusal = refused.because(new NodeRequest.Refusal(
                     decisive.get().status(), decisive.get().body()));

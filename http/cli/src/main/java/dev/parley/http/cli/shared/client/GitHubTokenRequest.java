@@ -131,7 +131,7 @@ final class GitHubTokenRequest {
             boolean isTemporary = reply.status() == 429 || reply.status() >= 500;
             throw failure(isTemporary ? ExitCode.UNAVAILABLE : ExitCode.FAILED, place, "HTTP " + reply.status());
         }
-        return JobToken.parse(SharedJson.read(reply.body()).path("value").asText())
+        return JobToken.parse(SharedJson.read(reply.body()).path("value").asString(""))
                 .orElseThrow(() -> failure(ExitCode.FAILED, place, "the response contains no JWT"));
     }
 

@@ -1,10 +1,10 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.oidc.Jwt;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** A JWT of a CI job, with its unverified claims. They only decide when to renew it; the nodes verify it. */
 record JobToken(String text, JsonNode claims) {
@@ -24,16 +24,16 @@ record JobToken(String text, JsonNode claims) {
     }
 
     long issuedMillis() {
-        return claims.path("iat").asLong() * 1_000;
+        return claims.path("iat").asLong(0) * 1_000;
     }
 
     long lifetimeMillis() {
-        return claims.path("exp").asLong() * 1_000 - issuedMillis();
+        return claims.path("exp").asLong(0) * 1_000 - issuedMillis();
     }
 
     /** Empty if the token has a list of audiences, which GitHub never issues. */
     String audience() {
-        return claims.path("aud").asText();
+        return claims.path("aud").asString("");
     }
 
     boolean hasIdentityOf(JobToken other) {

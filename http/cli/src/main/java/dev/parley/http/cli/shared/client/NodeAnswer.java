@@ -1,6 +1,5 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -11,6 +10,8 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** What a node answered that did what it was asked to. */
 public record NodeAnswer(HttpHeaders headers, byte[] body) {
@@ -30,7 +31,7 @@ public record NodeAnswer(HttpHeaders headers, byte[] body) {
     public JsonNode json() {
         try {
             return Endpoint.JSON.readTree(body);
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             throw new CommandFailure(
                             ExitCode.FAILED, "the response is not JSON; check that the endpoint is a Parley node")
                     .asInconclusive();

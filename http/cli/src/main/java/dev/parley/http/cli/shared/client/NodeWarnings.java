@@ -1,9 +1,9 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.data.ControlCharacters;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the warnings that a node gives for a change of the configuration. */
 public final class NodeWarnings {
@@ -27,6 +27,6 @@ public final class NodeWarnings {
 
     /** A warning names other users' paths, and often ends up in the log of a pipeline, where it must stay one line. */
     static String message(JsonNode warning) {
-        return ControlCharacters.escape(warning.path("message").asText());
+        return ControlCharacters.escape(warning.path("message").asString(""));
     }
 }

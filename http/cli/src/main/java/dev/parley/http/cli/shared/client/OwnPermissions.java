@@ -17,7 +17,7 @@ public final class OwnPermissions {
 
     private static boolean isEnforced(AskingCommand command) {
         try {
-            return command.get("/v1/access").json().path("mode").asText().equals("enforce");
+            return command.get("/v1/access").json().path("mode").asString("").equals("enforce");
         } catch (CommandFailure failure) {
             if (failure.status() != 404) {
                 throw failure;
@@ -32,6 +32,6 @@ public final class OwnPermissions {
                 || command.get("/v1/access/check?permission=" + Percent.encode(permission))
                         .json()
                         .path("allowed")
-                        .asBoolean();
+                        .asBoolean(false);
     }
 }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The options of every command that can start a roll-out: its stages, when it stops, and the targets that may stay untried. */
 public final class RolloutOptions {

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.view.Rollout;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Interprets the state of a roll-out in a response. All tests are false for a state that is absent, or that only a newer node knows. */
 public final class RolloutStates {
@@ -23,6 +23,6 @@ public final class RolloutStates {
 
     private static boolean matches(JsonNode state, Predicate<Rollout.State> test) {
         return Stream.of(Rollout.State.values()).filter(test).anyMatch(known -> known.name()
-                .equalsIgnoreCase(state.asText()));
+                .equalsIgnoreCase(state.asString("")));
     }
 }

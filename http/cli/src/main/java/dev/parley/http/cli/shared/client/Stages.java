@@ -1,13 +1,13 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts the stages of a roll-out between the values of {@code --stage} and the API's JSON. */
 public final class Stages {
@@ -48,16 +48,16 @@ public final class Stages {
 
     static String textOf(JsonNode stage) {
         List<String> selectors = new ArrayList<>();
-        String labels = stage.path("labels").asText();
+        String labels = stage.path("labels").asString("");
         int percent = stage.path("percent").asInt(100);
         if (stage.has("instances")) {
-            selectors.add(stage.path("instances").asText());
+            selectors.add(stage.path("instances").asString(""));
         } else if (labels.isEmpty() || percent < 100) {
             selectors.add(percent + "%");
         }
         if (!labels.isEmpty()) {
             selectors.add(labels);
         }
-        return String.join(",", selectors) + ":" + stage.path("for").asText();
+        return String.join(",", selectors) + ":" + stage.path("for").asString("");
     }
 }

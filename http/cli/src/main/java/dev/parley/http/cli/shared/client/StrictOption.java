@@ -1,7 +1,5 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Streams;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.appconfig.NumberKeys;
@@ -12,6 +10,8 @@ import dev.parley.store.data.ControlCharacters;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The option {@code --strict}, which refuses a change that probably does not do what its author meant. */
 public final class StrictOption {
@@ -41,11 +41,11 @@ public final class StrictOption {
         }
         Stream<JsonNode> ofNode = plan.path("warnings")
                 .valueStream()
-                .filter(warning -> PlanWarning.Type.isDoubt(warning.path("type").asText()));
+                .filter(warning -> PlanWarning.Type.isDoubt(warning.path("type").asString("")));
         Stream<String> aboutSpring = plan.at("/effect/affected")
                 .valueStream()
                 .flatMap(affected -> affected.path("warnings").valueStream())
-                .map(warning -> ControlCharacters.escape(warning.asText()))
+                .map(warning -> ControlCharacters.escape(warning.asString("")))
                 .filter(NumberKeys::isWarning);
         List<String> doubts = Streams.concat(ofNode.map(NodeWarnings::message), aboutSpring, ownDoubts.stream())
                 .distinct()
@@ -58,8 +58,8 @@ public final class StrictOption {
             throw unchecked(ExitCode.UNAVAILABLE, "the node has not checked it")
                     .withAdvice(FailureMessages.NODE_TOO_OLD);
         }
-        if (!checked.path("complete").asBoolean()) {
-            throw checked.path("reason").asText().equals("permission")
+        if (!checked.path("complete").asBoolean(false)) {
+            throw checked.path("reason").asString("").equals("permission")
                     ? forbidden()
                     : unchecked(ExitCode.FAILED, "the check exceeds the node's limits");
         }
@@ -83,9 +83,9 @@ public final class StrictOption {
             return release;
         }
         JsonNode own = release.path("unchanged");
-        long planned = plan.path("revision").asLong();
+        long planned = plan.path("revision").asLong(0);
         List<String> prefixes = Stream.concat(own.path("prefixes").valueStream(), checked.valueStream())
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .distinct()
                 .toList();
         ObjectNode unchanged = release.putObject("unchanged")

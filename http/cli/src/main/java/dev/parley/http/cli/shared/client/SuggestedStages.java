@@ -1,7 +1,7 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The stages that a node suggests for a change that a protection allows only as a roll-out.

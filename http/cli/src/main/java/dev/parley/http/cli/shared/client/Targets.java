@@ -1,13 +1,13 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.parley.http.cli.shared.output.Fields;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Describes the targets of a roll-out for people, in the same words in plans, reviews and roll-outs. Does no I/O.
@@ -43,7 +43,7 @@ public record Targets(JsonNode json) {
     }
 
     private Optional<String> untriedSentence(int namesMax) {
-        if (json.path("untried").asInt() == 0 || isOnlyUnprotectedPaths()) {
+        if (json.path("untried").asInt(0) == 0 || isOnlyUnprotectedPaths()) {
             return Optional.empty();
         }
         List<JsonNode> untried = inState("untried");
@@ -110,7 +110,7 @@ public record Targets(JsonNode json) {
         List<String> lines = json.path("items")
                 .valueStream()
                 .sorted(Comparator.comparingInt(
-                        target -> STATES_BY_URGENCY.indexOf(target.path("state").asText())))
+                        target -> STATES_BY_URGENCY.indexOf(target.path("state").asString(""))))
                 .limit(LINES_SHOWN_MAX)
                 .map(target -> line(target, hasEnded))
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -118,19 +118,19 @@ public record Targets(JsonNode json) {
         if (more > 0) {
             lines.add(targets(more) + " not shown; --json lists them");
         }
-        if (json.path("omitted").asInt() > 0) {
-            lines.add(targets(json.path("omitted").asInt()) + " that you may not read"
+        if (json.path("omitted").asInt(0) > 0) {
+            lines.add(targets(json.path("omitted").asInt(0)) + " that you may not read"
                     + (hiddenUntried() > 0 ? ", " + hiddenUntried() + " untried" : ""));
         }
         return lines;
     }
 
     private static String line(JsonNode target, boolean hasEnded) {
-        String state = target.path("state").asText();
-        int instances = target.path("instances").asInt();
-        String acceptedBy = target.path("accepted_by").asText();
+        String state = target.path("state").asString("");
+        int instances = target.path("instances").asInt(0);
+        String acceptedBy = target.path("accepted_by").asString("");
         String cover =
-                switch (target.path("covered_by").asText()) {
+                switch (target.path("covered_by").asString("")) {
                     case "canary" -> ", covered by a canary of another service";
                     case "review" -> ", accepted in the review";
                     case "user" ->
@@ -140,34 +140,34 @@ public record Targets(JsonNode json) {
                 };
         return "target " + name(target) + "  " + (hasEnded && state.equals("pending") ? "not confirmed" : state)
                 + (instances == 0 ? "" : ", " + instances + (instances == 1 ? " instance" : " instances"))
-                + (target.path("protected").asBoolean() ? ", protected" : "") + cover;
+                + (target.path("protected").asBoolean(false) ? ", protected" : "") + cover;
     }
 
     /** A node does not know the readers of plain paths in advance, so their target would cause a warning for every such roll-out. */
     private boolean isOnlyUnprotectedPaths() {
         JsonNode first = json.path("items").path(0);
         return json.path("items").size() == 1
-                && json.path("omitted").asInt() == 0
+                && json.path("omitted").asInt(0) == 0
                 && !first.has("application")
-                && !first.path("protected").asBoolean();
+                && !first.path("protected").asBoolean(false);
     }
 
     private List<JsonNode> inState(String state) {
         return json.path("items")
                 .valueStream()
-                .filter(target -> target.path("state").asText().equals(state))
+                .filter(target -> target.path("state").asString("").equals(state))
                 .toList();
     }
 
     /** The targets for which a protection still requires a canary. */
     private List<JsonNode> unaccepted(String state) {
         return inState(state).stream()
-                .filter(target -> target.path("protected").asBoolean() && !target.has("covered_by"))
+                .filter(target -> target.path("protected").asBoolean(false) && !target.has("covered_by"))
                 .toList();
     }
 
     private int hiddenUntried() {
-        return json.path("untried").asInt() - inState("untried").size();
+        return json.path("untried").asInt(0) - inState("untried").size();
     }
 
     private static String name(JsonNode target) {

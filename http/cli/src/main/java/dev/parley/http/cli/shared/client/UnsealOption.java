@@ -24,7 +24,7 @@ public final class UnsealOption {
 
     /** @param alternative how to store the plain text anyway */
     public static CommandFailure explained(CommandFailure refusal, String alternative) {
-        return refusal.withMessage(refusal.problem().path("path").asText()
+        return refusal.withMessage(refusal.problem().path("path").asString("")
                 + " would replace a secret with plain text; store the value with parley config set --secret, or "
                 + alternative + "; nothing was changed");
     }

@@ -1,6 +1,5 @@
 package dev.parley.http.cli.shared.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.NodeTransport;
 import dev.parley.http.cli.shared.output.WaitNotice;
@@ -16,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends the command line's requests with {@link HttpURLConnection}, each on a connection of its own. That class starts faster than Java's

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.shared.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.data.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import tools.jackson.databind.JsonNode;
 
 /** JSON as people read it. */
 public final class Fields {
@@ -25,12 +25,12 @@ public final class Fields {
             }
             return;
         }
-        lines.add(String.format("%-20s %s", visible(name), node.isTextual() ? visible(node.asText()) : node));
+        lines.add(String.format("%-20s %s", visible(name), node.isString() ? visible(node.asString("")) : node));
     }
 
     /** A field in a row of a table. */
     public static String cell(JsonNode node) {
-        if (node.isMissingNode() || node.isNull() || node.isContainerNode() && node.isEmpty()) {
+        if (node.isMissingNode() || node.isNull() || node.isContainer() && node.isEmpty()) {
             return "-";
         }
         var text = new StringJoiner(", ");
@@ -39,7 +39,7 @@ public final class Fields {
         } else if (node.isArray()) {
             node.forEach(each -> text.add(cell(each)));
         } else {
-            text.add(node.isTextual() ? visible(node.asText()) : node.toString());
+            text.add(node.isString() ? visible(node.asString("")) : node.toString());
         }
         return text.length() == 0 ? "-" : text.toString();
     }

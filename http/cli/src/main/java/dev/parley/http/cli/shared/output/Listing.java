@@ -1,6 +1,5 @@
 package dev.parley.http.cli.shared.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.store.data.Texts;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** How the items of a list are printed as a table, or as a line each. Items may come in several parts. */
 public final class Listing {

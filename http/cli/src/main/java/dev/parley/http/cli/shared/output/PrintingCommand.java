@@ -1,11 +1,11 @@
 package dev.parley.http.cli.shared.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A command that prints what it found in the form that was chosen. */
 public abstract class PrintingCommand extends BaseCommand implements Runnable {

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.shared.output;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.store.data.ControlCharacters;
 import java.util.Base64;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** A cell of a table at a terminal. A bare dash always means that there is nothing, and no stored text looks like another kind of value. */
 final class TerminalCell {
@@ -20,17 +20,16 @@ final class TerminalCell {
         String pointer = "/" + column.replace('.', '/');
         boolean isData = DATA.contains(column);
         JsonNode bytes = item.at(pointer + "_base64");
-        if (isData && bytes.isTextual()) {
-            int size = Base64.getDecoder().decode(bytes.asText()).length;
+        if (isData && bytes.isString()) {
+            int size = Base64.getDecoder().decode(bytes.asString("")).length;
             return BINARY + size + (size == 1 ? " byte)" : " bytes)");
         }
         JsonNode field = item.at(pointer);
-        boolean isJson = field.isTextual()
-                ? needsQuotes(field.asText(), isData)
+        boolean isJson = field.isString()
+                ? needsQuotes(field.asString(""), isData)
                 : isData
                         && (field.isNull()
-                                || (field.isContainerNode()
-                                        && Fields.cell(field).equals("-")));
+                                || (field.isContainer() && Fields.cell(field).equals("-")));
         return ControlCharacters.escape(isJson ? field.toString() : Fields.cell(field));
     }
 

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.shared.request;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
+import tools.jackson.databind.JsonNode;
 
 /** Asks what a user holds of the cluster's limits. */
 public final class HoldingsRequest {
@@ -19,7 +19,7 @@ public final class HoldingsRequest {
     public static NodeAnswer requireKnown(AskingCommand command, String user) {
         NodeAnswer answer = command.get(path(user));
         JsonNode listing = answer.json();
-        if (!listing.path("exists").asBoolean() && listing.path("holdings").isEmpty()) {
+        if (!listing.path("exists").asBoolean(false) && listing.path("holdings").isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED, "there is no user " + user + ", and no deleted user of that name holds anything");
         }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.shared.request;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.client.failover.Failover;
 import dev.parley.client.failover.RequestFailure;
 import dev.parley.client.failover.RequestTimeouts;
@@ -20,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Follows a stream of events that has no revisions to resume from. If the stream breaks off and there is another endpoint or a newer
@@ -108,7 +108,7 @@ public final class ServerSentEvents {
     private boolean isNew(JsonNode data, int connection) {
         // The revision at which a node happens to read a state is not part of the state.
         JsonNode content = data instanceof ObjectNode object ? object.deepCopy().without("revision") : data;
-        String identity = data.path("id").asText(content.toString());
+        String identity = data.path("id").asString(content.toString());
         Integer earlier = recent.putLast(UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)), connection);
         if (recent.size() > remembered) {
             recent.pollFirstEntry();

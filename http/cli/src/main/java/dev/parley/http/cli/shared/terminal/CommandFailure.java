@@ -1,9 +1,9 @@
 package dev.parley.http.cli.shared.terminal;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A command that did not succeed. The message is one sentence for the person who typed it. */
 public final class CommandFailure extends RuntimeException {
@@ -64,12 +64,12 @@ public final class CommandFailure extends RuntimeException {
 
     /** The HTTP status, if it was a node that refused; else 0. */
     public int status() {
-        return problem.path("status").asInt();
+        return problem.path("status").asInt(0);
     }
 
     /** The name of the node's problem type, such as {@code frozen}; empty if the failure did not come from a node. */
     public String type() {
-        String urn = problem.path("type").asText();
+        String urn = problem.path("type").asString("");
         return urn.substring(urn.lastIndexOf(':') + 1);
     }
 

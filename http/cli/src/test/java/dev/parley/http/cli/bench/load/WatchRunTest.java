@@ -19,7 +19,7 @@ final class WatchRunTest {
                     + server.post("/v1/access/tokens", "{\"user\":\"ann\"}")
                             .json()
                             .get("token")
-                            .asText();
+                            .asString();
             server.put("/v1/access", "{\"mode\":\"enforce\"}");
             var plan = new WatchBench.Plan(
                     List.of(new InetSocketAddress("127.0.0.1", server.port())),

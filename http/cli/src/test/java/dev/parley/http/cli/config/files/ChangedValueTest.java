@@ -2,18 +2,18 @@ package dev.parley.http.cli.config.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.StringNode;
 
 final class ChangedValueTest {
-    private static TextNode host(int number) {
-        return TextNode.valueOf("broker-" + number + ".prod.eu-central-1.messaging.example.com");
+    private static StringNode host(int number) {
+        return StringNode.valueOf("broker-" + number + ".prod.eu-central-1.messaging.example.com");
     }
 
     private static ArrayNode hosts(int... numbers) {

@@ -3,7 +3,6 @@ package dev.parley.http.cli.config.files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** An export reproduces the stored entries in an empty cluster, and differs in nothing from the cluster that it came from. */
 final class ConfigExportTest {
@@ -68,6 +68,14 @@ final class ConfigExportTest {
                     "seed " + seed);
         }
         assertEquals(Set.of(FileFormat.YML, FileFormat.JSON), formats);
+    }
+
+    @Test
+    void theDeepestPathIsExported() {
+        String path = "a/b/" + "c/".repeat(509) + "d";
+        ExportManifest manifest = ExportManifest.empty();
+        ExportFiles.of(Map.of(path, RandomValues.json("1")), manifest);
+        assertTrue(manifest.text().contains(path));
     }
 
     private static Map<String, JsonNode> randomEntries(RandomValues random) {

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.CommandTree;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -34,6 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config plan} and {@code apply} against a node in memory. */
 @Tag("slow")
@@ -287,7 +287,7 @@ final class ConfigFilesCommandTest {
                 RandomValues.json(server.get("/v1/config-rollouts/" + id).body());
         assertEquals("[\"a/_base/x\",\"a/_base/y\"]", rollout.path("paths").toString());
         assertEquals(2, rollout.path("stages").size());
-        assertEquals("50%", rollout.at("/stop_when/silent").asText());
+        assertEquals("50%", rollout.at("/stop_when/silent").asString());
         assertEquals("{}", stored());
         failsWithoutAChange(1, "409", "plan", file);
     }

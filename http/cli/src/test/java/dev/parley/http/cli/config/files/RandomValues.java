@@ -1,13 +1,13 @@
 package dev.parley.http.cli.config.files;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.cli.shared.client.SharedJson;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Seeded keys and values that are rich in what the file formats treat specially. */
 public final class RandomValues {
@@ -84,7 +84,7 @@ public final class RandomValues {
     /** Never null, which TOML lacks. */
     public JsonNode value(int depth) {
         return switch (below(depth > 0 ? 4 : 2)) {
-            case 0 -> TextNode.valueOf(text());
+            case 0 -> StringNode.valueOf(text());
             case 1 -> json(pick(LITERALS));
             case 2 -> list(depth - 1);
             default -> object(depth - 1);

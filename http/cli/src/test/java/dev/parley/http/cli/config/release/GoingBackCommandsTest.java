@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What rollbacks, undos and deletions do about roll-outs, secrets and references, and what they say of it. */
 @Tag("slow")
@@ -116,7 +116,7 @@ final class GoingBackCommandsTest {
         JsonNode named = node.server()
                 .post("/v1/config-rollbacks", body + "}", node.header("dev"))
                 .json();
-        assertEquals("keep", named.at("/rollouts/0/action").asText());
+        assertEquals("keep", named.at("/rollouts/0/action").asString());
         assertEquals("running", stateOf(rollout));
         node.server().post("/v1/config-rollbacks", body + ",\"abort_rollouts\":true}", node.header("dev"));
         assertEquals("aborted", stateOf(rollout));

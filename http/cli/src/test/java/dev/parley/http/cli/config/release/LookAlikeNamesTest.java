@@ -2,9 +2,6 @@ package dev.parley.http.cli.config.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.io.IOException;
@@ -21,6 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A command never changes another setting, however similar its name is. The system property {@code names.seed} selects other cases. */
 @Tag("slow")

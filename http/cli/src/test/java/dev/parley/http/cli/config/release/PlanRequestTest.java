@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Sets;
 import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A plan is bounded, shows nobody what they may not read, and never fails with a server error. */
 @Tag("slow")
@@ -113,7 +113,7 @@ final class PlanRequestTest {
         assertTrue(removal.toString().length() < 5 << 20);
 
         String undo = "{'undo':{'revision':" + admin("service delete shop") + "}}";
-        assertTrue(plan("dev", undo, 413).path("detail").asText().startsWith("Undoing revision"));
+        assertTrue(plan("dev", undo, 413).path("detail").asString().startsWith("Undoing revision"));
     }
 
     @Test
@@ -217,7 +217,7 @@ final class PlanRequestTest {
                 "/apply/layers/0/prune",
                 plan("dev", "{'apply':{'layers':[{'prefix':'','files':[],'prune':true}]}}", 400)
                         .path("field")
-                        .asText());
+                        .asString());
     }
 
     @Test

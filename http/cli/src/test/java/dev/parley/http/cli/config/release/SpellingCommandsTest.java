@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** No way of writing leaves a layer with two values for one name, and a promotion says what stays different. */
 @Tag("slow")
@@ -142,7 +142,7 @@ final class SpellingCommandsTest {
                         .put("/v1/config/shop/live/db/pool", "5", node.header("dev"))
                         .json(),
                 node.server().post(url, body, node.header("dev")).json())) {
-            assertTrue(response.at("/warnings/0/message").asText().contains("shop/live/DB_POOL"), response::toString);
+            assertTrue(response.at("/warnings/0/message").asString().contains("shop/live/DB_POOL"), response::toString);
         }
         assertEquals("50", admin("config get shop/live/DB_POOL"));
     }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.node.config.ConfigException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.StringNode;
 
 final class ConsulExportReaderTest {
     private static final long SEED = Long.getLong("seed", 1);
@@ -76,10 +76,10 @@ final class ConsulExportReaderTest {
             String base64 =
                     (random.nextInt(8) == 0 ? Base64.getMimeEncoder() : Base64.getEncoder()).encodeToString(value);
             List<String> fields = new ArrayList<>(List.of(
-                    (isFromApi ? "\"Key\": " : "\"key\": ") + TextNode.valueOf(key),
+                    (isFromApi ? "\"Key\": " : "\"key\": ") + StringNode.valueOf(key),
                     (isFromApi ? "\"LockIndex\": 0, \"Flags\": " : "\"flags\": ") + flags,
                     (isFromApi ? "\"Value\": " : "\"value\": ")
-                            + (isFromApi && value.length == 0 ? "null" : TextNode.valueOf(base64))));
+                            + (isFromApi && value.length == 0 ? "null" : StringNode.valueOf(base64))));
             Collections.shuffle(fields, random);
             entries.add("{" + space + String.join("," + space, fields) + space + "}");
         }

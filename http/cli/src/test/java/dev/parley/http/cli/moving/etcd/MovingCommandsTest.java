@@ -93,7 +93,7 @@ final class MovingCommandsTest {
         String token = server.post("/v1/access/tokens", "{\"user\":\"ann\"}")
                 .json()
                 .get("token")
-                .asText();
+                .asString();
         assertEquals(204, server.put("/v1/access", "{\"mode\":\"enforce\"}").status());
         return token;
     }
@@ -126,7 +126,7 @@ final class MovingCommandsTest {
         String team = parley.post("/v1/access/tokens", "{\"user\":\"team\"}")
                 .json()
                 .get("token")
-                .asText();
+                .asString();
         Path access = Files.writeString(directory.resolve("ann"), "Authorization: Bearer " + enforceRights(parley));
         environment.put("PARLEY_ACCESS_FILE", access.toString());
 

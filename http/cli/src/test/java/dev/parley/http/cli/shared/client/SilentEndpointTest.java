@@ -192,7 +192,7 @@ final class SilentEndpointTest {
                     + server.get("/v1/kv?prefix=" + key)
                             .json()
                             .findPath("lease")
-                            .asText();
+                            .asString();
             hang();
             if (key.equals("revoked")) {
                 assertEquals(

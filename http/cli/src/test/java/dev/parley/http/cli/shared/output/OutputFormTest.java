@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.http.cli.Main;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The same answer as lines, as a table and as JSON. */
 @Tag("slow")
@@ -169,7 +169,7 @@ final class OutputFormTest {
     void whatWentWrongIsJsonWhenThatIsAskedFor(String line, int exitCode) throws IOException {
         assertEquals(exitCode, run(StreamKind.OTHER, Map.of(), line));
         JsonNode problem = Endpoint.JSON.readTree(err.toByteArray());
-        assertTrue(problem.path("title").isTextual(), err::toString);
+        assertTrue(problem.path("title").isString(), err::toString);
     }
 
     @ParameterizedTest

@@ -2,15 +2,17 @@ package dev.parley.http.api.cluster.peer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.parley.coordination.json.JsonLimits;
 import dev.parley.http.message.ProblemType;
-import java.io.IOException;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A response from a peer's address, by its author. A proxy, a service mesh or the next owner of the address can send any status, so a
@@ -33,7 +35,10 @@ public sealed interface PeerResponse {
      * @param quote the status and the beginning of the body, safe for logs and terminals
      */
     record Foreign(String quote) implements PeerResponse {
-        private static final ObjectMapper JSON = new ObjectMapper();
+        private static final ObjectMapper JSON = JsonMapper.builder(
+                        JsonLimits.factory().build())
+                .configureForJackson2()
+                .build();
         private static final int QUOTED_CHARS_MAX = 120;
         private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Z}]+");
 
@@ -60,8 +65,8 @@ public sealed interface PeerResponse {
         if (status / 100 == 2 && isContent.test(json)) {
             return new Content(json);
         }
-        if (status >= 400 && json.path("type").asText().startsWith(ProblemType.URN)) {
-            return new NodeProblem(status, json.path("detail").asText());
+        if (status >= 400 && json.path("type").asString("").startsWith(ProblemType.URN)) {
+            return new NodeProblem(status, json.path("detail").asString(""));
         }
         return Foreign.of(status, new String(body, UTF_8), secret);
     }
@@ -74,7 +79,7 @@ public sealed interface PeerResponse {
     private static JsonNode parse(byte[] body) {
         try {
             return Foreign.JSON.readTree(body);
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             return MissingNode.getInstance();
         }
     }

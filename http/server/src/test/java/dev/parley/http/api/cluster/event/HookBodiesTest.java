@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.parley.coordination.event.Event;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.command.HookFormat;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 final class HookBodiesTest {
     private static final List<String> PIECES = List.of(
@@ -134,7 +134,7 @@ final class HookBodiesTest {
             Bytes body = Bytes.utf8(body(format, address, event));
             JsonNode json = JsonReader.stored(body);
             String message = json.findPath(format == HookFormat.DISCORD ? "content" : "text")
-                    .asText();
+                    .asString();
             assertTrue(message.length() <= 2_000 && body.size() < 28_000, message);
             String sentence = format == HookFormat.TEAMS ? message : message.substring(0, message.lastIndexOf('\n'));
             assertFalse(ACTIVE.matcher(sentence).find(), sentence);

@@ -40,8 +40,8 @@ final class HookResourceTest {
     private static void assertProblem(int status, String name, String field, HttpReply reply) {
         assertEquals(status, reply.status(), reply::toString);
         assertEquals(name, reply.problem(), reply::toString);
-        assertEquals("not-applied", reply.json().get("outcome").asText());
-        assertEquals(field, reply.json().path("field").asText());
+        assertEquals("not-applied", reply.json().get("outcome").asString());
+        assertEquals(field, reply.json().path("field").asString());
     }
 
     @Test
@@ -106,7 +106,7 @@ final class HookResourceTest {
         assertProblem(400, "malformed-field", "/event", refused);
         assertEquals(
                 "event must be the name of an event, such as node_left, or *; did you mean node_left?",
-                refused.json().get("detail").asText());
+                refused.json().get("detail").asString());
     }
 
     @Test
@@ -148,7 +148,7 @@ final class HookResourceTest {
     void aHostThatTheConfigurationDoesNotAllowIsRefusedBeforeAnythingIsStored() {
         HttpReply refused = server.put("/v1/hooks/a", hook("*", "http://metadata.example.org/"));
         assertProblem(422, "host-not-allowed", "/url", refused);
-        assertEquals("/url", refused.json().at("/errors/0/field").asText());
+        assertEquals("/url", refused.json().at("/errors/0/field").asString());
         assertEquals(404, server.get("/v1/hooks/a").status());
     }
 }

@@ -41,7 +41,7 @@ final class QueueResourceTest {
                 var queue = server.get("/v1/queue").json();
                 assertEquals(10, queue.get("level").asInt());
                 assertEquals(1, queue.get("depth").asInt());
-                Instant reset = Instant.parse(queue.get("reset_at").asText());
+                Instant reset = Instant.parse(queue.get("reset_at").asString());
                 assertTrue(reset.isAfter(Instant.now().plus(Duration.ofMinutes(30))), reset::toString);
                 assertEquals(
                         0,

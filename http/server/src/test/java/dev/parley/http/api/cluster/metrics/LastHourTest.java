@@ -2,11 +2,11 @@ package dev.parley.http.api.cluster.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.http.message.JsonWriter;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 final class LastHourTest {
     private static final long BEGAN = 1_000_000;
@@ -27,7 +27,7 @@ final class LastHourTest {
         assertEquals("[0,200]", seen.get("latency_micros").toString());
         assertEquals("[0,3]", seen.get("revisions").toString(), "tables that were opened are no writes");
         assertEquals("[7,8]", seen.get("log_bytes").toString());
-        assertEquals("1970-01-01T00:16:50.000Z", seen.get("until").asText());
+        assertEquals("1970-01-01T00:16:50.000Z", seen.get("until").asString());
     }
 
     @Test

@@ -214,7 +214,7 @@ final class MetricsResourceTest {
                             Set.of("disk-full", "zookeeper-quota")::equals);
             assertEquals(
                     List.of("disk-full", "zookeeper-quota"),
-                    refusing.get("/v1/diagnosis").json().findValuesAsText("kind"));
+                    refusing.get("/v1/diagnosis").json().findValuesAsString("kind"));
             nanos.addAndGet(Duration.ofMinutes(2).toNanos());
             assertEquals(
                     Set.of("disk-full"), names(set, refusing.get("/metrics").body()));

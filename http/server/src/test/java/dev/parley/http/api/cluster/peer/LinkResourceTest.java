@@ -65,26 +65,26 @@ class LinkResourceTest {
                 server.get("/internal/v1/link?lane=data", SECRET)
                         .json()
                         .get("field")
-                        .asText());
+                        .asString());
         assertEquals(
                 "lane",
                 server.raw(handshake("/internal/v1/link?lane=fast", HANDSHAKE))
                         .json()
                         .get("field")
-                        .asText());
+                        .asString());
         assertEquals(400, server.raw(handshake("/internal/v1/link", HANDSHAKE)).status());
         HttpReply posted = server.post("/internal/v1/link?lane=data", "", SECRET);
         assertEquals(405, posted.status(), posted::toString);
         HttpReply half = server.raw(
                 handshake("/internal/v1/link?lane=data", SECRET, "Upgrade: websocket", "Connection: Upgrade"));
-        assertEquals("Sec-WebSocket-Version", half.json().get("field").asText());
+        assertEquals("Sec-WebSocket-Version", half.json().get("field").asString());
         HttpReply keyless = server.raw(handshake(
                 "/internal/v1/link?lane=data",
                 SECRET,
                 "Upgrade: websocket",
                 "Connection: Upgrade",
                 "Sec-WebSocket-Version: 13"));
-        assertEquals("Sec-WebSocket-Key", keyless.json().get("field").asText());
+        assertEquals("Sec-WebSocket-Key", keyless.json().get("field").asString());
         assertTrue(keyless.header("Content-Type").orElseThrow().startsWith("application/problem+json"));
         assertEquals(0, server.http().faults());
     }

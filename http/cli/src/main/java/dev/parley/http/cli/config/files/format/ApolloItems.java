@@ -1,8 +1,8 @@
 package dev.parley.http.cli.config.files.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads a namespace as Apollo's portal exports it: whatever the file's extension, a JSON list of items with a {@code key} and a
@@ -19,14 +19,14 @@ final class ApolloItems {
         for (JsonNode item : JsonFile.parseList(text, diagnostics)) {
             number++;
             // Comments and blank lines are items with an empty key.
-            if (item.path("key").isTextual() && item.path("key").asText().isEmpty()) {
+            if (item.path("key").isString() && item.path("key").asString("").isEmpty()) {
                 continue;
             }
-            if (!item.path("key").isTextual() || !item.path("value").isTextual()) {
+            if (!item.path("key").isString() || !item.path("value").isString()) {
                 throw diagnostics.error(
                         "item " + number + " of Apollo's export needs a key and a value that are strings");
             }
-            String key = item.path("key").asText();
+            String key = item.path("key").asString("");
             if (properties.replace(key, item.path("value")) != null) {
                 diagnostics.warn(key + " is set again; the last value wins");
             }
@@ -39,6 +39,6 @@ final class ApolloItems {
         if (items.size() != 1 || !items.has(DOCUMENT_KEY)) {
             throw diagnostics.error("the file is Apollo's export of properties; read it with --format properties");
         }
-        return items.path(DOCUMENT_KEY).asText();
+        return items.path(DOCUMENT_KEY).asString("");
     }
 }

@@ -1,7 +1,5 @@
 package dev.parley.http.cli.config.files.format;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads dotenv files. The format has no specification; this parser accepts what the dotenv libraries of Node.js
@@ -122,7 +122,7 @@ final class EnvFile {
         if (!variables.has(reference.group(1))) {
             noteUnexpanded(reference.group(1));
         }
-        String found = variables.path(reference.group(1)).asText();
+        String found = variables.path(reference.group(1)).asString("");
         expandedChars += found.length();
         if (expandedChars > FileFormat.BYTES_MAX) {
             throw diagnostics.error(

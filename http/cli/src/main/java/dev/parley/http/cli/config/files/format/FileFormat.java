@@ -1,6 +1,5 @@
 package dev.parley.http.cli.config.files.format;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.text.UserText;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.InvisibleCharacters;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The file extensions that Parley reads. Within a layer, a later constant overrides an earlier one, which for YAML and properties is the order of Spring. */
 public enum FileFormat {

@@ -1,21 +1,21 @@
 package dev.parley.http.cli.config.files.format;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.coordination.json.ExactNumbers;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.parley.coordination.json.JsonLimits;
+import dev.parley.http.message.ParserMessage;
 import java.util.List;
+import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads JSON, with the comments and trailing commas that .NET allows. Numbers keep their digits, and a duplicate key is an error. */
 final class JsonFile {
@@ -24,7 +24,7 @@ final class JsonFile {
             .maxTokenCount(FileFormat.ITEMS_MAX)
             .build();
 
-    private static final ObjectMapper JSON = ExactNumbers.mapper(JsonFactory.builder()
+    private static final ObjectMapper JSON = ExactNumbers.mapper(JsonLimits.factory()
                     .streamReadConstraints(LIMITS)
                     .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
                     .build())
@@ -33,10 +33,6 @@ final class JsonFile {
             .build();
 
     private JsonFile() {}
-
-    private interface Reading<T> {
-        T from(JsonParser parser) throws IOException;
-    }
 
     static List<ObjectNode> parse(String text, Diagnostics diagnostics) {
         return read(text, diagnostics, parser -> document(parser, diagnostics));
@@ -53,19 +49,17 @@ final class JsonFile {
         });
     }
 
-    private static <T> T read(String text, Diagnostics diagnostics, Reading<T> reading) {
+    private static <T> T read(String text, Diagnostics diagnostics, Function<JsonParser, T> reading) {
         try (JsonParser parser = JSON.createParser(text)) {
             try {
-                return reading.from(parser);
-            } catch (JsonProcessingException malformed) {
+                return reading.apply(parser);
+            } catch (JacksonException malformed) {
                 throw diagnostics.error(parser.currentLocation().getLineNr(), cause(malformed));
             }
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
     }
 
-    private static List<ObjectNode> document(JsonParser parser, Diagnostics diagnostics) throws IOException {
+    private static List<ObjectNode> document(JsonParser parser, Diagnostics diagnostics) {
         JsonToken first = parser.nextToken();
         if (first == null) {
             return List.of();
@@ -75,7 +69,7 @@ final class JsonFile {
                     parser.currentLocation().getLineNr(),
                     FileFormat.NO_MAPPING + "; give the value a name, as in {\"items\": [1, 2]}");
         }
-        ObjectNode document = JSON.readTree(parser);
+        var document = (ObjectNode) JSON.readTree(parser);
         if (parser.nextToken() != null) {
             throw diagnostics.error(parser.currentLocation().getLineNr(), "more text follows the JSON object");
         }
@@ -83,8 +77,8 @@ final class JsonFile {
     }
 
     /** Jackson's message without its advice for programmers, and without the offending text, which may be part of a password. */
-    private static String cause(JsonProcessingException malformed) {
-        String message = malformed.getOriginalMessage();
+    private static String cause(JacksonException malformed) {
+        String message = ParserMessage.of(malformed);
         if (malformed instanceof StreamConstraintsException && message.contains("nesting depth")) {
             return FileFormat.TOO_DEEP;
         }

@@ -1,9 +1,5 @@
 package dev.parley.http.cli.config.files.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.parley.http.cli.shared.client.SharedJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,6 +12,10 @@ import org.tomlj.TomlParseResult;
 import org.tomlj.TomlPosition;
 import org.tomlj.TomlTable;
 import org.tomlj.TomlValue;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads TOML with tomlj. Floats and dates are taken from the source text, so that they keep the digits that were typed. */
 final class TomlFile {
@@ -80,11 +80,11 @@ final class TomlFile {
         return switch (value.get()) {
             case TomlTable table -> object(table);
             case TomlArray array -> list(array);
-            case String text -> NODES.textNode(text);
+            case String text -> NODES.stringNode(text);
             case Boolean flag -> NODES.booleanNode(flag);
             case Long integer -> NODES.numberNode(integer);
             case Double approximate -> decimal(approximate, Objects.requireNonNull(value.position()));
-            default -> NODES.textNode(literal(Objects.requireNonNull(value.position())));
+            default -> NODES.stringNode(literal(Objects.requireNonNull(value.position())));
         };
     }
 
@@ -95,7 +95,7 @@ final class TomlFile {
             return exact;
         }
         diagnostics.warn(position.line(), typed + " is stored as a string, because JSON has no such number");
-        return NODES.textNode(Double.toString(approximate));
+        return NODES.stringNode(Double.toString(approximate));
     }
 
     private String literal(TomlPosition position) {

@@ -1,9 +1,5 @@
 package dev.parley.http.cli.config.files.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.node.config.ConfigException;
 import java.math.BigDecimal;
@@ -16,6 +12,10 @@ import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Converts YAML scalars to JSON, and warns where YAML 1.1 reads something other than what was typed. */
 final class YamlScalars extends SafeConstructor {
@@ -66,13 +66,13 @@ final class YamlScalars extends SafeConstructor {
     JsonNode convert(ScalarNode node) {
         String typed = key(node);
         if (TEXT_TAGS.contains(node.getTag())) {
-            return TextNode.valueOf(typed);
+            return StringNode.valueOf(typed);
         }
         if (node.getTag().equals(Tag.NULL)) {
             return NullNode.getInstance();
         }
         JsonNode value = node.getTag().equals(Tag.BOOL) ? bool(node) : number(node);
-        if (!value.asText().equalsIgnoreCase(typed)) {
+        if (!value.asString("").equalsIgnoreCase(typed)) {
             diagnostics.warn(
                     YamlFile.line(node.getStartMark()), typed + " is read as " + value + "; quote it to keep the text");
         }
@@ -90,14 +90,14 @@ final class YamlScalars extends SafeConstructor {
     private JsonNode number(ScalarNode node) {
         String typed = node.getValue();
         if (typed.length() > NUMBER_CHARS_MAX) {
-            return TextNode.valueOf(typed);
+            return StringNode.valueOf(typed);
         }
         try {
             String digits = digits(node);
             JsonNode number = SharedJson.read(digits.getBytes(StandardCharsets.UTF_8));
-            return number.isNumber() ? number : TextNode.valueOf(digits);
+            return number.isNumber() ? number : StringNode.valueOf(digits);
         } catch (NumberFormatException | YAMLException noNumber) {
-            return TextNode.valueOf(typed);
+            return StringNode.valueOf(typed);
         }
     }
 

@@ -5,10 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.parley.http.appconfig.ConfigTree;
 import dev.parley.http.appconfig.LineForms;
 import dev.parley.http.appconfig.Scalar;
@@ -27,6 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Seeded properties of each parser. A failure names its seed. */
 @Tag("slow")
@@ -62,7 +62,7 @@ final class FileFormatPropertyTest {
         List<Scalar> scalars = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             String name = format == FileFormat.ENV ? "V" + i : random.text() + i + "k";
-            scalars.add(new Scalar(name, TextNode.valueOf(random.text()), name));
+            scalars.add(new Scalar(name, StringNode.valueOf(random.text()), name));
             meaning.set(name, scalars.getLast().value());
         }
         return new Sample(format == FileFormat.ENV ? LineForms.env(scalars) : LineForms.properties(scalars), meaning);
@@ -70,7 +70,7 @@ final class FileFormatPropertyTest {
 
     private static String tomlMembers(JsonNode object, String separator) {
         return object.propertyStream()
-                .map(member -> TextNode.valueOf(member.getKey()) + " = " + toml(member.getValue()))
+                .map(member -> StringNode.valueOf(member.getKey()) + " = " + toml(member.getValue()))
                 .collect(Collectors.joining(separator));
     }
 
@@ -163,7 +163,8 @@ final class FileFormatPropertyTest {
             expected.load(new StringReader(text.toString()));
             Map<String, String> actual = new LinkedHashMap<>();
             parse(FileFormat.PROPERTIES, text.toString().getBytes(UTF_8))
-                    .forEach(document -> document.forEachEntry((key, value) -> actual.put(key, value.textValue())));
+                    .forEach(document ->
+                            document.forEachEntry((key, value) -> actual.put(key, value.stringValue(null))));
 
             assertEquals(expected, actual, "seed " + seed);
         }
@@ -179,7 +180,7 @@ final class FileFormatPropertyTest {
 
             assertEquals(
                     value,
-                    parse(format, text.getBytes(UTF_8)).getFirst().get("k").textValue());
+                    parse(format, text.getBytes(UTF_8)).getFirst().get("k").stringValue(null));
         }
     }
 }
