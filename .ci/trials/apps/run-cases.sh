@@ -5,7 +5,7 @@
 start_run() { # application, client, further arguments…
   local access
   access=$(access_file "$1")
-  PARLEY_ACCESS_FILE=$access "$parley" run "$1" --profile prod --client "$2" --splay 0s --ready-timeout 5m "${@:3}" \
+  PARLEY_ACCESS_FILE=$access "$parley" run "$1" --env prod --instance "$2" --splay 0s --ready-timeout 5m "${@:3}" \
     >>"$logs/${2%%,*}.log" 2>&1 &
 }
 
