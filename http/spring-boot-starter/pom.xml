@@ -14,8 +14,8 @@
   <description>Live, validated configuration and jobs that run once, for Spring Boot services</description>
 
   <properties>
-    <!-- The oldest supported version. .ci/trials/apps also runs the jar on the newest one. -->
-    <spring-boot.version>3.5.16</spring-boot.version>
+    <!-- .ci/trials/apps/spring-cases.sh names this version, too. -->
+    <spring-boot.version>4.2.1</spring-boot.version>
     <!-- Loading Spring takes longer than the tests, and each process loads it anew. -->
     <test.processes>2</test.processes>
   </properties>
@@ -43,9 +43,15 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-health</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>jakarta.validation</groupId>
       <artifactId>jakarta.validation-api</artifactId>
-      <version>3.0.2</version>
+      <version>3.1.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

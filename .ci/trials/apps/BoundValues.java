@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
@@ -122,6 +123,9 @@ public class BoundValues {
         for (String form : List.of("properties", "yaml")) {
             bound.put("/spring as " + form, download(service, "/spring/" + service + "-prod." + form, form));
             bound.put(FORM + form, download(service, "/v1/config-apps/" + service + "?profiles=prod&as=" + form, form));
+        }
+        if (SpringBootVersion.getVersion().startsWith("3.")) {
+            return bound; // The starter needs Spring Boot 4.
         }
         try (var context = new SpringApplicationBuilder(Object.class)
                 .web(WebApplicationType.NONE)

@@ -17,7 +17,7 @@ prometheus_address=127.0.0.1:$((port + 9))
 canaries() {
   local application=fleet offset=10 name scenario failures=0 spring_path poll_seconds=2
   local -A scenarios
-  spring_path=$(class_path Service client,web "${boots[0]}")
+  spring_path=$(class_path Service client,web "$newest_boot")
   mkdir "$logs/stable"
   echo stable >"$logs/stable/index.html"
   put fleet/prod/nginx/root "\"$logs/stable\""

@@ -60,8 +60,14 @@
           <groupId>com.h2database</groupId>
           <artifactId>h2</artifactId>
         </dependency>
+      </dependencies>
+    </profile>
+    <!-- What Parley's starter brings along, in the version that Spring Boot chooses. -->
+    <profile>
+      <id>starter</id>
+      <dependencies>
         <dependency>
-          <groupId>com.fasterxml.jackson.core</groupId>
+          <groupId>tools.jackson.core</groupId>
           <artifactId>jackson-databind</artifactId>
         </dependency>
       </dependencies>

@@ -1,9 +1,9 @@
 # shellcheck shell=bash disable=SC2154 # The script try sets the variables that all cases share.
 # The cases of .ci/trials/apps/try for values that the Spring Boot starter can use only at a start. They run a service with Hikari and H2 against
-# nodes with TLS and access control. In a scenario, the variable 'boot' is Spring Boot's version, and 'pids' has the instances' process ids.
+# nodes with TLS and access control. In a scenario, the variable 'pids' has the instances' process ids.
 
 stock_path() {
-  echo "$work/stock:http/spring-boot-starter/target/classes:http/client/target/classes:$(libraries web,database "$boot")"
+  echo "$work/stock:$starter_classes:$(libraries web,database,starter "$newest_boot")"
 }
 
 build_starter() {
@@ -14,7 +14,6 @@ build_starter() {
 }
 
 build_stock() {
-  local boot=${boots[0]}
   [ ! -d "$work/stock" ] || return 0
   build_starter
   "$jdk/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -d "$work/stock" -cp "$(stock_path)" "$apps"/starter/Stock*.java
@@ -58,9 +57,14 @@ roll_out_until_pause() { # path in the layer, JSON
   canary=$(api "/v1/config-rollouts/$id" | jq -er '.reason | capture("restart (?<name>[^,]+)").name')
 }
 
-data_source_urls() {
-  local canary name calls=$logs/$application.calls
+# A good URL finishes after one slow restart under a new name, a bad one stops at its restart, and no caller notices the restarts.
+starter_restarts() {
+  local application=stock canary name calls=$logs/stock.calls
   local -A pids
+  # shellcheck disable=SC2034 # await reads it.
+  local poll_seconds=2
+  build_stock
+  use_secure_nodes cluster
   create_stock
   for name in a b; do start_stock $name; done
   "${small_java[@]}" -cp "$(stock_path)" stock.StockCaller "$application" >"$calls" 2>&1 &
@@ -81,28 +85,12 @@ data_source_urls() {
 
   expect 'refused connections' '' "$(grep refused "$calls")"
   expect 'instances that were called' 3 "$(grep connected "$calls" | sort -u | wc -l)"
-  echo "Boot $boot: $(wc -l <"$calls") connections, none refused"
-}
-
-# A good URL finishes after one slow restart under a new name, a bad one stops at its restart, and no caller notices the restarts.
-starter_restarts() {
-  local boot application scenario scenarios=() failures=0
-  # shellcheck disable=SC2034 # await reads it.
-  local poll_seconds=2
-  build_stock
-  use_secure_nodes cluster
-  for boot in "${boots[@]}"; do
-    application=stock-${boot%%.*}
-    (trap stop_jobs EXIT; data_source_urls) &
-    scenarios+=($!)
-  done
-  for scenario in "${scenarios[@]}"; do wait "$scenario" || failures=$((failures + 1)); done
-  [ $failures = 0 ]
+  echo "$(wc -l <"$calls") connections, none refused"
 }
 
 # A runner that throws rejects its roll-out, and the cache gets an instance past a stable value that breaks its start.
 starter_cache() {
-  local boot=${boots[1]} application=stock canary
+  local application=stock canary
   local -A pids
   build_stock
   use_secure_nodes dev

@@ -1,8 +1,11 @@
 # shellcheck shell=bash
 # The cases of .ci/trials/apps/try in which a program reads its configuration from /spring.
 
-boots=(3.5.16 4.2.0)
-declare -A cloud_of_boot=([3.5.16]=2025.0.0 [4.2.0]=2026.0.0)
+# The starter needs Spring Boot 4. Spring Cloud Config's client may be older, because it only speaks a protocol.
+older_boot=3.5.16 newest_boot=4.2.1
+boots=("$older_boot" "$newest_boot")
+declare -A cloud_of_boot=([$older_boot]=2025.0.0 [$newest_boot]=2026.0.1)
+starter_classes=http/spring-boot-starter/target/classes:http/client/target/classes
 jdk=$(./parley --print-build-jdk) || exit
 small_java=("$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m)
 
@@ -14,7 +17,7 @@ libraries() { # profiles, Boot's version
   cat "$file"
 }
 
-# Prints the class path of a program, which is compiled only once. The older Boot always asks first.
+# Prints the class path of a program, which is compiled only once. It must therefore use only what both Boots have.
 class_path() { # class, profiles of pom.xml, Boot's version
   local jars
   jars=$(libraries "$2" "$3")
@@ -82,7 +85,7 @@ repository() {
     echo 'Spring would follow these imports to wherever they lead; remove them first'
     return 1
   fi
-  path=$(class_path ReferenceServer server "${boots[1]}")
+  path=$(class_path ReferenceServer server "$newest_boot")
   "${small_java[@]}" -cp "$path" ReferenceServer --spring.profiles.active=native \
     --server.address=127.0.0.1 --server.port=$((port + 1)) --spring.cloud.config.server.native.search-locations="file:$repository/" \
     --spring.cloud.config.server.encrypt.enabled=false >"$logs/reference.log" 2>&1 &
@@ -108,11 +111,15 @@ repository() {
 binding() {
   local boot path status=0
   build_starter
-  path=$(class_path RandomFiles client,database "${boots[0]}")
+  path=$(class_path RandomFiles client "$older_boot")
   "${small_java[@]}" -cp "$path" RandomFiles "$logs/files" "${SEEDS:-96}"
   "$parley" config apply "$logs/files" --profiles prod,extra >"$logs/apply.log" 2>&1
   for boot in "${boots[@]}"; do
-    path=$(class_path BoundValues client,database "$boot"):http/spring-boot-starter/target/classes:http/client/target/classes
+    if [ "$boot" = "$older_boot" ]; then
+      path=$(class_path BoundValues client "$boot")
+    else
+      path=$(class_path BoundValues client,starter "$boot"):$starter_classes
+    fi
     timeout 900 "${small_java[@]}" -cp "$path" BoundValues "$logs/files" "$logs/downloads" "$logs/apply.log" "$url" "$(token admin)" \
       >"$logs/boot-$boot.log" 2>&1 || status=1
     sed -n "s/^result:/Boot $boot:/p" "$logs/boot-$boot.log"

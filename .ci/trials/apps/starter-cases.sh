@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # The script try sets the variables that all cases share.
-# The cases of .ci/trials/apps/try for the Spring Boot starter. They build the examples of its guide outside the checkout, and run one instance
-# for each Spring Boot, named boot-0 and boot-1, against nodes of their own with TLS and access control.
+# The cases of .ci/trials/apps/try for the Spring Boot starter. They build the examples of its guide outside the checkout, and run two
+# instances, named boot-0 and boot-1, against nodes of their own with TLS and access control.
 
 guide_block() { # language, number of the block in that language
   awk -v fence="\`\`\`$1" -v wanted="$2" '/^```/ { inside = ($0 == fence && ++seen == wanted); next } inside' docs/guides/spring-boot.md
@@ -11,17 +11,16 @@ java_header() { # packages…
   printf 'import %s.*;\n' org.springframework.beans.factory.annotation "$@"
 }
 
-write_project() { # directory, Boot's version
+write_project() { # directory
   local main=$1/src/main/java/shop resources=$1/src/main/resources block
   mkdir -p "$main" "$resources" "$1/src/test/java/shop"
   guide_block xml 1 | sed "s|/opt/parley|$work|" >"$1/repository.xml"
   guide_block xml 2 >"$1/dependency.xml"
-  sed -e "s/@BOOT@/$2/" -e "/<!-- repository -->/r $1/repository.xml" -e "/<!-- dependency -->/r $1/dependency.xml" \
+  sed -e "s/@BOOT@/$newest_boot/" -e "/<!-- repository -->/r $1/repository.xml" -e "/<!-- dependency -->/r $1/dependency.xml" \
     "$apps/starter/pom.xml" >"$1/pom.xml"
   guide_block properties 1 | sed 's|/var/lib/orders|cache|' >"$resources/application.properties"
   printf 'winner.%s=own file\n' base profile >"$resources/application-prod.properties"
   cp "$apps/starter/OrdersApplication.java" "$main"
-  [[ $2 == 3.* ]] || sed -i 's/boot.actuate.health/boot.health.contributor/' "$main/OrdersApplication.java"
   {
     java_header dev.parley.spring jakarta.validation.constraints org.springframework.{stereotype,boot.context.properties{,.bind}} \
       org.springframework.{scheduling,validation,web.bind}.annotation
@@ -35,20 +34,18 @@ write_project() { # directory, Boot's version
 }
 
 # The local repository shares the usual one's downloads, but has none of Parley's artifacts. The guide's test runs without a node.
-build_projects() {
-  local index group
-  [ ! -f "$work/orders-1/target/orders-1.jar" ] || return 0
+build_project() {
+  local group
+  [ ! -f "$work/orders/target/orders-1.jar" ] || return 0
   ./mvnw -B -q -pl http/spring-boot-starter -am -Dmaven.test.skip package
   http/client/build "$work/libraries/java" http/client http/spring-boot-starter
   mkdir -p "$work/maven"
   for group in ~/.m2/repository/*; do
     [ "${group##*/}" = dev ] || ln -sf "$group" "$work/maven/"
   done
-  for index in 0 1; do
-    write_project "$work/orders-$index" "${boots[index]}"
-    PARLEY_ENDPOINT=127.0.0.1:$((port + 2)) MAVEN_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ./mvnw -B -f "$work/orders-$index/pom.xml" \
-      -Dmaven.repo.local="$work/maven" -DargLine="${small_java[*]:1}" -DfailIfNoTests package >"$logs/maven.log" 2>&1
-  done
+  write_project "$work/orders"
+  PARLEY_ENDPOINT=127.0.0.1:$((port + 2)) MAVEN_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC' ./mvnw -B -f "$work/orders/pom.xml" \
+    -Dmaven.repo.local="$work/maven" -DargLine="${small_java[*]:1}" -DfailIfNoTests package >"$logs/maven.log" 2>&1
   rm "$logs/maven.log"
 }
 
@@ -71,7 +68,7 @@ use_secure_nodes() { # dev or cluster
 }
 
 prepare_orders() { # dev or cluster
-  build_projects
+  build_project
   use_secure_nodes "$1"
   "$parley" config apply docs/examples/orders/config --profiles prod >/dev/null 2>&1
   "$parley" app new orders --profile prod --coordinate orders --out "$logs/orders.access" >/dev/null 2>&1
@@ -87,7 +84,7 @@ prepare_orders() { # dev or cluster
 start_orders() { # index, arguments…
   mkdir -p "$logs/boot-$1"
   env -C "$logs/boot-$1" PARLEY_ENDPOINT="https://127.0.0.1:$((port + 21)),$url" PARLEY_ACCESS_FILE="$logs/orders.access" \
-    PARLEY_CLIENT="boot-$1,canary=boot-$1" "${small_java[@]}" -jar "$work/orders-$1/target/orders-1.jar" --spring.profiles.active=prod \
+    PARLEY_CLIENT="boot-$1,canary=boot-$1" "${small_java[@]}" -jar "$work/orders/target/orders-1.jar" --spring.profiles.active=prod \
     --server.address=127.0.0.1 --server.port=$((port + 24 + $1)) "${@:2}" >>"$logs/boot-$1.log" 2>&1 &
   orders_pids[$1]=$!
 }

@@ -3,13 +3,13 @@ package dev.parley.spring;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import org.springframework.beans.BeanWrapperImpl;
+import java.util.stream.Collectors;
+import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
-/** Reads Actuator's health by reflection, because Spring Boot 3 and 4 have the same methods in different packages. */
+/** Reads Actuator's health. Actuator is optional, so this class must not touch its classes before it has found the endpoint. */
 final class ActuatorHealth {
     private static final String ENDPOINT = "healthEndpoint";
 
@@ -23,26 +23,28 @@ final class ActuatorHealth {
         if (!context.containsBean(ENDPOINT)) {
             return Optional.empty();
         }
-        Object endpoint = context.getBean(ENDPOINT);
-        Object health = ReflectionUtils.invokeMethod(ClassUtils.getMethod(endpoint.getClass(), "health"), endpoint);
-        if (health == null || !FAILING.contains(status(health))) {
+        HealthDescriptor health =
+                context.getBean(ENDPOINT, HealthEndpoint.class).health();
+        if (!isFailing(health)) {
             return Optional.empty();
         }
-        Set<String> failing = new TreeSet<>();
-        var composite = new BeanWrapperImpl(health);
-        if (composite.isReadableProperty("components")
-                && composite.getPropertyValue("components") instanceof Map<?, ?> components) {
-            components.forEach((name, component) -> {
-                if (FAILING.contains(status(component))) {
-                    failing.add(name.toString());
-                }
-            });
-        }
-        return Optional.of("Actuator's health is " + status(health)
-                + (failing.isEmpty() ? "" : ": " + String.join(", ", failing)));
+        String components = failingComponents(health);
+        return Optional.of(
+                "Actuator's health is " + health.getStatus() + (components.isEmpty() ? "" : ": " + components));
     }
 
-    private static String status(Object health) {
-        return String.valueOf(new BeanWrapperImpl(health).getPropertyValue("status"));
+    private static String failingComponents(HealthDescriptor health) {
+        if (!(health instanceof CompositeHealthDescriptor composite) || composite.getComponents() == null) {
+            return "";
+        }
+        return composite.getComponents().entrySet().stream()
+                .filter(component -> isFailing(component.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private static boolean isFailing(HealthDescriptor health) {
+        return FAILING.contains(health.getStatus().getCode());
     }
 }

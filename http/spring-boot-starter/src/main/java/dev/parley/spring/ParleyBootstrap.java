@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
@@ -70,6 +71,7 @@ final class ParleyBootstrap implements ApplicationListener<ApplicationEvent>, Or
     }
 
     private void connect(SpringApplication application, ConfigurableEnvironment environment) {
+        requireBoot4();
         var settings = new StarterSettings(environment);
         var sources = new LayerSources(environment);
         boolean binds = (settings.isInMemory() || ParleyImport.isPresent(environment)) && !sources.areInstalled();
@@ -86,6 +88,15 @@ final class ParleyBootstrap implements ApplicationListener<ApplicationEvent>, Or
                 : Optional.empty();
         connection = new Connection(application, client, inMemory, sources, pending, binding);
         binding.ifPresent(ServiceBinding::open);
+    }
+
+    /** An older version would fail with a missing class, perhaps as late as the first health check. */
+    private static void requireBoot4() {
+        String version = SpringBootVersion.getVersion();
+        if (version.startsWith("3.")) {
+            throw new IllegalStateException("Parley's starter needs Spring Boot 4, but this service runs on " + version
+                    + ". Upgrade Spring Boot, or replace the starter with Spring Cloud Config's client.");
+        }
     }
 
     private void follow(Connection current, ApplicationEvent event) {

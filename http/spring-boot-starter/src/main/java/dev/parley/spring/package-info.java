@@ -3,9 +3,6 @@
  * with the Java client. For each change, {@code BeanRefresher} first lets every affected {@code PropertyConsumer} check the new values, and then
  * refreshes those consumers. Whatever a consumer cannot replace as a restart would is noted in {@code PendingRestart}, and reported to the
  * cluster.
- *
- * <p>One jar serves Spring Boot 3.5 and 4, so this package must not link against classes that have moved between them, such as {@code
- * BootstrapContext}, {@code EnvironmentPostProcessor} and {@code Health}.
  */
 @NullMarked
 package dev.parley.spring;
