@@ -164,7 +164,7 @@ container_killed() {
   container=$(docker create --init --restart on-failure --network host \
     --volume=/usr/{bin:/usr/bin,lib:/usr/lib,share:/usr/share}:ro -v "$node:$node:ro" -v "$apps:/apps:ro" \
     -v "${launcher%/*}:${launcher%/*}:ro" -v "$work:$work" -e PARLEY_ENDPOINT -e "PARLEY_ACCESS_FILE=$(access_file fleet)" \
-    --cpu-shares 8192 parley-base:bookworm "$launcher" run fleet --profile prod --client "$name,canary=$name" --splay 0s \
+    --cpu-shares 8192 parley-base:bookworm "$launcher" run fleet --env prod --instance "$name,canary=$name" --splay 0s \
     --ready "curl -fs -o /dev/null 127.0.0.1:$((port + offset))" --ready-timeout 5m \
     -- "$node" /apps/canary.js $((port + offset)) "$logs/$name")
   trap 'docker logs "$container"; docker rm -f "$container"' EXIT

@@ -21,7 +21,7 @@ build_stock() {
 
 create_stock() {
   put "$application/prod/spring/datasource/url" '"jdbc:h2:mem:first"'
-  "$parley" app new "$application" --profile prod --coordinate "$application" --out "$logs/$application.access" >/dev/null 2>&1
+  "$parley" service new "$application" --env prod --coordinate "$application" --out "$logs/$application.access" >/dev/null 2>&1
 }
 
 start_stock() { # name, arguments…

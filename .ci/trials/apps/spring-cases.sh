@@ -43,7 +43,7 @@ expect_loaded() { # Boot's version, environment, pattern of names, expected line
 }
 
 store_shop() {
-  [ -f "$work/shop.revision" ] || "$parley" config apply "$apps/shop" --profiles prod >"$work/shop.revision"
+  [ -f "$work/shop.revision" ] || "$parley" config apply "$apps/shop" --env prod >"$work/shop.revision"
 }
 
 # The store's own revision would not do here, because the node's bookkeeping raises it too.
@@ -90,9 +90,9 @@ repository() {
     --server.address=127.0.0.1 --server.port=$((port + 1)) --spring.cloud.config.server.native.search-locations="file:$repository/" \
     --spring.cloud.config.server.encrypt.enabled=false >"$logs/reference.log" 2>&1 &
 
-  "$parley" config apply "$repository" ${profiles:+--profiles "$profiles"} >"$logs/apply.log" 2>&1
+  "$parley" config apply "$repository" ${profiles:+--env "$profiles"} >"$logs/apply.log" 2>&1
   before=$(last_change)
-  "$parley" config apply "$repository" ${profiles:+--profiles "$profiles"} >"$logs/second-apply.log" 2>&1
+  "$parley" config apply "$repository" ${profiles:+--env "$profiles"} >"$logs/second-apply.log" 2>&1
   expect 'last change after a second apply' "$before" "$(last_change)"
 
   await 200 curl -s -o /dev/null -w '%{http_code}' "$reference/unknown/default"
@@ -113,7 +113,7 @@ binding() {
   build_starter
   path=$(class_path RandomFiles client "$older_boot")
   "${small_java[@]}" -cp "$path" RandomFiles "$logs/files" "${SEEDS:-96}"
-  "$parley" config apply "$logs/files" --profiles prod,extra >"$logs/apply.log" 2>&1
+  "$parley" config apply "$logs/files" --env prod,extra >"$logs/apply.log" 2>&1
   for boot in "${boots[@]}"; do
     if [ "$boot" = "$older_boot" ]; then
       path=$(class_path BoundValues client "$boot")

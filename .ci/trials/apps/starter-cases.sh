@@ -70,8 +70,8 @@ use_secure_nodes() { # dev or cluster
 prepare_orders() { # dev or cluster
   build_project
   use_secure_nodes "$1"
-  "$parley" config apply docs/examples/orders/config --profiles prod >/dev/null 2>&1
-  "$parley" app new orders --profile prod --coordinate orders --out "$logs/orders.access" >/dev/null 2>&1
+  "$parley" config apply docs/examples/orders/config --env prod >/dev/null 2>&1
+  "$parley" service new orders --env prod --coordinate orders --out "$logs/orders.access" >/dev/null 2>&1
   put orders/_base/management '{"endpoints.web.exposure.include": "health,env,configprops",
     "endpoint.env.show-values": "always", "endpoint.configprops.show-values": "always"}'
   put orders/_base/winner '{"base": "layer"}'
