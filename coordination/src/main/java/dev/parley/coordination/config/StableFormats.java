@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /** The formats that the library now checks differently than stored schemas expect. See {@link StableKeywords}. */
 final class StableFormats {
     private static final int MINUTES_PER_DAY = 24 * 60;
-    private static final Pattern ZULU = Pattern.compile("[Zz]");
+    private static final Pattern WHOLE_SECONDS_IN_UTC = Pattern.compile(".{19}[Zz]");
     private static final Pattern NON_ASCII_SPACE = Pattern.compile("[\\p{Zs}&&[^ ]]");
     private static final String LABEL_SEPARATOR = "[.\\u3002\\uff0e\\uff61]";
     private static final Pattern EMPTY_LABEL = Pattern.compile("(?:^|(?<=" + LABEL_SEPARATOR + "))" + LABEL_SEPARATOR);
@@ -74,11 +74,11 @@ final class StableFormats {
         return NON_ASCII_SPACE.matcher(address.substring(0, end)).replaceAll("é") + address.substring(end);
     }
 
-    /** Allows a space between the date and the time, and ignores what follows a {@code Z}, such as the name of a zone. */
+    /** Allows a space between the date and the time, and ignores what follows whole seconds and a {@code Z}, such as the name of a zone. */
     private static boolean isDateTime(String text) {
-        Matcher zulu = ZULU.matcher(text);
+        Matcher zulu = WHOLE_SECONDS_IN_UTC.matcher(text);
         try {
-            ITU.parseDateTime(zulu.find() ? text.substring(0, zulu.end()) : text);
+            ITU.parseDateTime(zulu.lookingAt() ? text.substring(0, zulu.end()) : text);
             return true;
         } catch (LeapSecondException leap) {
             // The local date must be the 30th or 31st too.
