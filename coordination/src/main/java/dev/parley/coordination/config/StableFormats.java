@@ -78,7 +78,7 @@ final class StableFormats {
     private static boolean isDateTime(String text) {
         Matcher zulu = WHOLE_SECONDS_IN_UTC.matcher(text);
         try {
-            ITU.parseDateTime(zulu.lookingAt() ? text.substring(0, zulu.end()) : text);
+            ITU.parseDateTime(zulu.lookingAt() ? text.substring(0, zulu.end()) : withColonInOffset(text));
             return true;
         } catch (LeapSecondException leap) {
             // The local date must be the 30th or 31st too.
@@ -86,6 +86,13 @@ final class StableFormats {
         } catch (RuntimeException malformed) {
             return false;
         }
+    }
+
+    /** Any character may separate the hours and minutes of an offset. */
+    private static String withColonInOffset(String dateTime) {
+        int sign = dateTime.length() - "+hh:mm".length();
+        boolean hasOffset = sign >= "yyyy-mm-ddThh:mm:ss".length() && "+-".indexOf(dateTime.charAt(sign)) >= 0;
+        return hasOffset ? dateTime.substring(0, sign + 3) + ':' + dateTime.substring(sign + 4) : dateTime;
     }
 
     /** Ignores what follows a numeric offset. */

@@ -85,6 +85,7 @@ final class StableKeywordsTest {
             date-time    | 2017-01-01T05:29:60+05:30  | false
             date-time    | 2022-07-08T00:14:07Z[UTC]  | true
             date-time    | 2022-07-08T00:14:07.5Z0    | false
+            date-time    | 2022-07-08T00:14:07+01.00  | true
             time         | 12:00:00+01:00 CET         | true
             time         | 12:00:00.1234567891Z       | false
             time         | 00:59:60+01:00             | true
