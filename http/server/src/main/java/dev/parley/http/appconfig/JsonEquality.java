@@ -38,7 +38,13 @@ public final class JsonEquality {
 
     /** Returns a node that is equal for {@code 1.1} and {@code 1.10}. */
     public static JsonNode withoutScale(JsonNode scalar) {
-        return scalar.isBigDecimal() ? DecimalNode.valueOf(scalar.decimalValue().stripTrailingZeros()) : scalar;
+        try {
+            return scalar.isBigDecimal()
+                    ? DecimalNode.valueOf(scalar.decimalValue().stripTrailingZeros())
+                    : scalar;
+        } catch (ArithmeticException exponentBeyondInt) {
+            return scalar;
+        }
     }
 
     /** @param left well-formed, as is {@code right} */
