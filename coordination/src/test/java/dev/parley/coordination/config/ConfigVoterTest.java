@@ -159,10 +159,11 @@ final class ConfigVoterTest {
 
     @Test
     void aLongCheckOfASchemaDelaysNoOtherVote() {
-        register("n1", "n2");
+        register("n1", "n2", "n3");
         submit("n1", new ConfigCommand.PutSchema(Key.of("long"), Bytes.utf8("{\"items\":{\"minimum\":0}}"), 0));
         var change = new ConfigChange(Key.of("long"), Optional.of(Bytes.utf8("[" + "1,".repeat(20_000) + "1]")));
-        var propose = new Propose(List.of(change), new Quorum.All(), Command.Precondition.NONE, "", TIMEOUT_MILLIS);
+        var propose =
+                new Propose(List.of(change), new Quorum.Majority(), Command.Precondition.NONE, "", TIMEOUT_MILLIS);
         long checkedAt;
         try (StateView view = cluster.replica("n1").view().orElseThrow()) {
             checkedAt = view.position().revision();
@@ -179,7 +180,7 @@ final class ConfigVoterTest {
             return Optional.empty();
         });
         try {
-            long quick = propose(new Quorum.All());
+            long quick = propose(new Quorum.Majority());
             await(() -> !proposal(quick).isPending());
             assertTrue(proposal(slow).isPending());
         } finally {
