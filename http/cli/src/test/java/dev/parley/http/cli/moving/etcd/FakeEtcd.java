@@ -115,7 +115,7 @@ class FakeEtcd implements Gateway {
         if (at > 0 && at < compacted) {
             throw new MovingFailure("refused: etcdserver: mvcc: required revision has been compacted", false);
         }
-        byte[] end = request.path("range_end").binaryValue();
+        byte[] end = request.has("range_end") ? request.path("range_end").binaryValue() : null;
         var from = items.tailMap(request.path("key").binaryValue());
         var found = end == null || Arrays.equals(end, new byte[1]) ? from : from.headMap(end);
         long limit = request.path("limit").asLong(0);
