@@ -83,9 +83,10 @@
     <test.order>reversealphabetical</test.order>
     <!--
       Tests run much code a few times each, so the JVM's optimizing compiler costs more processor time than it saves. Bytecode is verified
-      where the launcher starts the program, and not again in every test process.
+      where the launcher starts the program, and not again in every test process. Without that compiler, the JVM would choose a small cache
+      for compiled code, whose cleaning takes full collections.
     -->
-    <test.jvm.arguments.more>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.arguments.more>
+    <test.jvm.arguments.more>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.arguments.more>
     <!--
       MapDB unmaps files through sun.misc.Unsafe, and Jetty and ZooKeeper load native code. The JVM would warn about both on every start.
       The first flag is for macOS, whose JVM does not know the option for huge pages.
