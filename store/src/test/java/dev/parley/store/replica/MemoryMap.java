@@ -9,6 +9,8 @@ import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.Version;
 import dev.parley.store.table.ImmutableCells;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -113,7 +115,7 @@ final class MemoryMap implements StateMap {
         if (range.isEmpty()) {
             return;
         }
-        NavigableMap<Bytes, Version> newest = new TreeMap<>();
+        List<Map.Entry<Place, Version>> newest = new ArrayList<>();
         for (Map.Entry<Place, Version> entry : versions.tailMap(
                         new Place(keyspace, range.start(), Long.MAX_VALUE), true)
                 .entrySet()) {
@@ -122,12 +124,15 @@ final class MemoryMap implements StateMap {
                     || range.end().map(end -> place.key().compareTo(end) >= 0).orElse(false)) {
                 break;
             }
-            if (place.revision() <= Math.min(revision, newestVisible)) {
-                newest.putIfAbsent(place.key(), entry.getValue());
+            boolean isNewKey =
+                    newest.isEmpty() || !newest.getLast().getKey().key().equals(place.key());
+            if (isNewKey && place.revision() <= Math.min(revision, newestVisible)) {
+                newest.add(Map.entry(place, entry.getValue()));
             }
         }
-        for (Map.Entry<Bytes, Version> entry : (reverse ? newest.descendingMap() : newest).entrySet()) {
-            if (entry.getValue() instanceof Version.Live live && !visitor.visit(new Key(entry.getKey()), live)) {
+        for (Map.Entry<Place, Version> entry : reverse ? newest.reversed() : newest) {
+            if (entry.getValue() instanceof Version.Live live
+                    && !visitor.visit(new Key(entry.getKey().key()), live)) {
                 return;
             }
         }
