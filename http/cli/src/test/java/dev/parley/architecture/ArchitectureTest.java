@@ -17,6 +17,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.parley.http.cli.Main;
 import dev.parley.http.message.Request;
 import java.util.Arrays;
@@ -309,7 +311,21 @@ class ArchitectureTest {
 
     @Test
     void packagesAreFreeOfCycles() {
-        holds(slices().matching("dev.parley.(**)").should().beFreeOfCycles());
+        holds(slices().assignedFrom(new OurPackages()).should().beFreeOfCycles());
+    }
+
+    /** ArchUnit's {@code matching} would compile its pattern again for every dependency. */
+    private static final class OurPackages implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            String name = type.getPackageName();
+            return name.startsWith("dev.parley.") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "Parley's packages";
+        }
     }
 
     @Test
