@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.event.Event;
+import dev.parley.store.Tier;
 import dev.parley.store.command.HookOptions;
 import dev.parley.store.command.HookScope;
 import dev.parley.store.view.Hooks.Hook;
@@ -113,7 +114,7 @@ final class DeliveriesModelTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, 25);
+        return IntStream.range(0, Tier.seeds(25));
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import dev.parley.http.cli.run.RunAction.ReportRejected;
 import dev.parley.http.cli.run.StepResult.ProgramEnded;
 import dev.parley.http.cli.run.StepResult.StillWaiting;
 import dev.parley.http.cli.run.TurnPolicy.QueueState;
+import dev.parley.store.Tier;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class RestartFleetTest {
     @ParameterizedTest
     @EnumSource
     void everyInstanceGetsTheLastValueWhileTheOthersServe(Trouble trouble) {
-        for (int seed = 0; seed < 100; seed++) {
+        for (int seed = 0; seed < Tier.seeds(100); seed++) {
             new ModelFleet(trouble, seed).run();
         }
     }
