@@ -35,9 +35,13 @@ final class ReleasedDataCluster implements AutoCloseable {
     private final List<String> said = new ArrayList<>();
     private final Map<String, String> commonSettings;
 
-    ReleasedDataCluster(Path directory, ReleasedDataFixture release) {
+    ReleasedDataCluster(Path directory, ReleasedDataFixture release) throws IOException {
         this.directory = directory;
         jar = release.classPath();
+        // Only the newest release starts often enough to make up for the training.
+        if (release.equals(ReleasedDataFixture.newest())) {
+            ReleasedProgram.train(jar, directory.resolve("training"));
+        }
         today = TestCluster.withRoomFor(NODES, directory);
         clients = IntStream.rangeClosed(1, NODES)
                 .mapToObj(node -> new ReleasedDataClient(today.port(node)))

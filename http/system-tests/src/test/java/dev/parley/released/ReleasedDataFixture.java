@@ -7,7 +7,6 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -43,23 +42,8 @@ record ReleasedDataFixture(Path folder) {
      */
     String classPath() {
         String release = folder.getFileName().toString();
-        return Objects.requireNonNullElseGet(System.getProperty("released.jar." + release), () -> build(release));
-    }
-
-    /** The first call takes minutes. */
-    private static String build(String release) {
-        try {
-            Process process = new ProcessBuilder("../../.ci/build-release", release)
-                    .redirectErrorStream(true)
-                    .start();
-            List<String> output = process.inputReader().lines().toList();
-            if (process.onExit().join().exitValue() != 0) {
-                throw new IllegalStateException(String.join("\n", output));
-            }
-            return output.getLast();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        return Objects.requireNonNullElseGet(
+                System.getProperty("released.jar." + release), () -> ReleasedProgram.jarOf(release));
     }
 
     /** Whether the release had users and roll-outs; the first one had neither. */

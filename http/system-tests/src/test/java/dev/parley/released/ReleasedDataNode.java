@@ -1,6 +1,5 @@
 package dev.parley.released;
 
-import dev.parley.fixture.TestProgram;
 import dev.parley.http.cli.fixture.BusyMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,7 +47,7 @@ final class ReleasedDataNode implements AutoCloseable {
     }
 
     static ReleasedDataNode start(String classPath, String main, int port, Path output, String... arguments) {
-        List<String> command = TestProgram.java(classPath, main);
+        List<String> command = ReleasedProgram.java(classPath, main);
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command)
                 .directory(output.getParent().toFile())

@@ -32,7 +32,7 @@ final class ReleasedDataUpgradeTest {
     private int replacements;
 
     @BeforeEach
-    void open() {
+    void open() throws IOException {
         cluster = new ReleasedDataCluster(directory, release);
     }
 
