@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Maps;
-import dev.parley.store.Tier;
 import dev.parley.store.data.Bytes;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,7 +60,7 @@ final class RelatedEntriesTest {
 
     @Test
     void mergingOnlyTheRelatedEntriesGivesTheSameDifferences() {
-        for (int seed = 0; seed < Tier.seeds(5_000); seed++) {
+        for (int seed = 0; seed < 5_000; seed++) {
             var random = new SplittableRandom(seed);
             List<Map<String, Bytes>> before =
                     Stream.generate(() -> randomLayer(random)).limit(3).toList();

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.config.SchemaOutline;
 import dev.parley.http.message.JsonReader;
-import dev.parley.store.Tier;
 import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +29,7 @@ final class UnmergedDocumentsTest {
     void aDocumentThatIsBuiltWithoutMergingIsThatOfTheMergedLayers(String schema) {
         SchemaOutline outline = SchemaOutline.of(JsonReader.stored(Bytes.utf8(schema)));
         int built = 0;
-        int seeds = Tier.seeds(10_000);
-        for (int seed = 0; seed < seeds; seed++) {
+        for (int seed = 0; seed < 10_000; seed++) {
             var random = new RandomLayers(new Random(seed));
             var documents = new UnmergedDocuments(outline);
             ConfigLayer base = random.layer("_base");
@@ -51,7 +49,7 @@ final class UnmergedDocumentsTest {
                 }
             }
         }
-        assertTrue(built > seeds && built < seeds * 5 / 2, built + " documents were built");
+        assertTrue(built > 10_000 && built < 25_000, built + " documents were built");
     }
 
     /** The text shows the order of the keys, which is the order of the violations. */
