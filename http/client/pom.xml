@@ -30,6 +30,13 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Many programs have this version too. ProgramTypesTest binds and stores their types. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>2.23.1</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

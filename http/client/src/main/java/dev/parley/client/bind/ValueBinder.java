@@ -52,12 +52,13 @@ public enum ValueBinder {
             throw new UnbindableValue("", TreeShaper.NOT_SET);
         }
         TreeShaper shaper = new TreeShaper(MAPPER.deserializationConfig());
-        JsonNode shaped = shaper.shape(
-                fragments.isEmpty() ? List.of(JsonNodeFactory.instance.objectNode()) : fragments, target, "");
-        if (this == REQUIRING_MEMBERS && (shaped.isNull() || !shaper.missing().isEmpty())) {
-            throw new UnbindableValue(String.join(", ", shaper.missing()), TreeShaper.NOT_SET);
-        }
         try {
+            JsonNode shaped = shaper.shape(
+                    fragments.isEmpty() ? List.of(JsonNodeFactory.instance.objectNode()) : fragments, target, "");
+            if (this == REQUIRING_MEMBERS
+                    && (shaped.isNull() || !shaper.missing().isEmpty())) {
+                throw new UnbindableValue(String.join(", ", shaper.missing()), TreeShaper.NOT_SET);
+            }
             // Jackson reads text rather than the tree, because only then do its readers see the digits as they were
             // stored.
             return MAPPER.readValue(VerbatimJson.write(shaped), target);
@@ -76,7 +77,7 @@ public enum ValueBinder {
                             ? "the value is nested too deeply, or has a number or a name that is too long"
                             : UNCONVERTIBLE);
         }
-        if (unfit instanceof ExactTypesModule.Mismatch) {
+        if (unfit instanceof ExactTypesModule.Mismatch || unfit instanceof Jackson2Refusal.Refused) {
             return new UnbindableValue(path, unfit.getOriginalMessage());
         }
         if (unfit instanceof InvalidDefinitionException definition && definition.getType() != null) {

@@ -1,13 +1,17 @@
 package dev.parley.client.bind;
 
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.ToStringSerializer;
@@ -20,6 +24,13 @@ public final class ValueEncoder {
             .addModule(new SimpleModule()
                     .addSerializer(TemporalAmount.class, ToStringSerializer.instance)
                     .addSerializer(TemporalAccessor.class, ToStringSerializer.instance)
+                    // Jackson would drop the name of the zone.
+                    .addKeySerializer(ZonedDateTime.class, new ValueSerializer<ZonedDateTime>() {
+                        @Override
+                        public void serialize(ZonedDateTime key, JsonGenerator json, SerializationContext context) {
+                            json.writeName(key.toString());
+                        }
+                    })
                     .addSerializer(ZoneId.class, ToStringSerializer.instance)
                     .addSerializer(Locale.class, ToStringSerializer.instance))
             .build();

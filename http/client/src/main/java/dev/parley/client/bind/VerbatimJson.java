@@ -53,7 +53,9 @@ public final class VerbatimJson {
                                 .maxNestingDepth(VALUE_DEPTH_MAX)
                                 .build())
                         .build())
-                .configureForJackson2();
+                .configureForJackson2()
+                .accessorNaming(new AccessorNames())
+                .annotationIntrospector(new Jackson2Refusal());
     }
 
     /** Returns a missing node if the text is not JSON. */
