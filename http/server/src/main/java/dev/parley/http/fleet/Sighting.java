@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param profiles empty for a client that reads paths without layers
  * @param absentMillis since its last request ended; 0 while a request is open
- * @param details null if the node is of version 1.0
+ * @param details null if the sighting only stands for a target, whose instances are not listed
  */
 public record Sighting(
         String name,
