@@ -33,7 +33,8 @@ final class BindingHistory implements ConfigurationPropertiesBindHandlerAdvisor 
             private boolean isValidated;
 
             @Override
-            public <T> Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+            public <T> @Nullable Bindable<T> onStart(
+                    ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
                 if (context.getDepth() == 0) {
                     Object bean =
                             target.getValue() == null ? null : target.getValue().get();
@@ -45,7 +46,7 @@ final class BindingHistory implements ConfigurationPropertiesBindHandlerAdvisor 
             }
 
             @Override
-            public Object onSuccess(
+            public @Nullable Object onSuccess(
                     ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
                 ConfigurationProperty property = context.getConfigurationProperty();
                 if (property != null
@@ -82,7 +83,7 @@ final class BindingHistory implements ConfigurationPropertiesBindHandlerAdvisor 
             BindHandler parent, Class<?> owner, EnvironmentDiff diff, Optional<UndoLog> refresh) {
         return new AbstractBindHandler(parent) {
             @Override
-            public Object onSuccess(
+            public @Nullable Object onSuccess(
                     ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
                 EnvironmentSnapshot.Fingerprint value = diff.after().fingerprint(name);
                 if (!value.isRandom()) {
