@@ -13,7 +13,6 @@ import dev.parley.http.server.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -49,7 +48,11 @@ final class LaunchedProgramTest {
     @BeforeEach
     void install() throws IOException {
         Path http = Files.createDirectories(directory.resolve("bin/http"));
-        Files.copy(Path.of("../../parley"), directory.resolve("bin/parley"), StandardCopyOption.COPY_ATTRIBUTES);
+        // If this JVM wrote the file, another test's child could inherit it, and starting it would fail as "busy".
+        Process copy = new ProcessBuilder(
+                        "cp", "-p", "../../parley", directory.resolve("bin").toString())
+                .start();
+        assertEquals(0, copy.onExit().join().exitValue());
         Files.createSymbolicLink(http.resolve("target"), TestProgram.CURRENT.launcherTarget());
     }
 

@@ -126,6 +126,9 @@ final class BackupProcessTest {
         client.put(port, "a", "third");
         assertEquals(first + 1, newestAt(port));
         assertTrue(json(port, "/v1/status").path("cluster").asString().startsWith("parley-"));
+        // A restored node can be ready before the leader has recorded that it runs.
+        ParleyProcess.await(
+                "member", () -> client.get(port, "/v1/members").body().contains("\"dev\""));
         assertEquals(List.of("dev"), json(port, "/v1/members").path("members").findValuesAsString("id"));
     }
 
