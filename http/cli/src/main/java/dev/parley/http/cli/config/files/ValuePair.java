@@ -48,9 +48,10 @@ public record ValuePair(String name, JsonNode item, String before, String after)
     private static String brief(String name, JsonNode from, JsonNode to) {
         Map<String, JsonNode> fromParts = parts(name, from);
         Map<String, JsonNode> toParts = parts(name, to);
-        List<String> changed = fromParts.keySet().stream()
+        List<String> changed = fromParts.entrySet().stream()
                 .filter(part -> !JsonEquality.sameIgnoringScale(
-                        fromParts.get(part), toParts.getOrDefault(part, MissingNode.getInstance())))
+                        part.getValue(), toParts.getOrDefault(part.getKey(), MissingNode.getInstance())))
+                .map(Map.Entry::getKey)
                 .toList();
         if (changed.size() == 1 && fromParts.keySet().equals(toParts.keySet())) {
             String part = changed.getFirst();
