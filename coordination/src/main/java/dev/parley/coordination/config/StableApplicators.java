@@ -156,7 +156,7 @@ final class StableApplicators {
         }
     }
 
-    /** The library's fails with a NullPointerException on a subschema that has an {@code $id}. */
+    /** Replaces the library's validator, which throws a NullPointerException on a subschema with an {@code $id}. */
     static final class PatternProperties extends BaseKeywordValidator {
         private record Rule(String name, RegularExpression pattern, Schema schema) {}
 

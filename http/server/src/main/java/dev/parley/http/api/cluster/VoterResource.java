@@ -84,7 +84,7 @@ public final class VoterResource implements Resource {
     void demoteBeforeRemoval(ApiRequest request, String node, Duration timeout) {
         if (facts.voters().haveChanged() && votes(node)) {
             refuseFence(request);
-            // This needs no read, which a node would refuse while the member keeps the format level too low.
+            // Demoting reads no state, so it works even while this member keeps the format level too low.
             change(VoterChange.demote(node), timeout);
         }
     }
