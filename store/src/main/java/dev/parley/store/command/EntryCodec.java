@@ -33,7 +33,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 25;
+    public static final int FORMAT_LEVEL = 26;
 
     /**
      * The level of version 1.5. The state machine keeps the rules of all lower levels, because it replays old logs. Everything else may
@@ -111,6 +111,8 @@ public final class EntryCodec {
     public static final int LEVEL_OF_BOUNDED_WORK = 24;
     // A user can grant a lease without an owner, and renewing such a lease needs the permission to write its keys.
     public static final int LEVEL_OF_UNOWNED_LEASES = 25;
+    // What was withdrawn stops working, and a command keeps or destroys only what its author meant.
+    public static final int LEVEL_OF_SAFE_DEFAULTS = 26;
 
     private static final int OPEN = 1;
     private static final int BATCH = 2;
