@@ -9,6 +9,8 @@ import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.RecordTail;
+import dev.parley.store.data.Tagged;
 import java.util.List;
 
 /** Changes who may do what. */
@@ -152,19 +154,33 @@ public sealed interface AccessCommand extends Command.Conditional
      *
      * @param hash SHA-256 over the cluster's id and the secret that the user keeps
      * @param expiresAtMillis Unix; 0: never
+     * @param passwordId of the password with which the user obtained the token, and with which it ends; empty if there is none
      */
     @StoredAs(124)
-    record PutToken(String id, String user, Bytes hash, long expiresAtMillis) implements AccessCommand {
+    record PutToken(
+            String id,
+            String user,
+            Bytes hash,
+            long expiresAtMillis,
+
+            @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_SAFE_DEFAULTS)
+            String passwordId)
+            implements AccessCommand {
+        public PutToken(String id, String user, Bytes hash, long expiresAtMillis) {
+            this(id, user, hash, expiresAtMillis, "");
+        }
+
         public PutToken {
             Bounds.name(id);
             UserName.check(user);
             Bounds.size("hash", hash, Limits.FINGERPRINT_BYTES_MAX);
             Bounds.notNegative("expires", expiresAtMillis);
+            Bounds.text("password", passwordId);
         }
 
         @Override
         public int sinceLevel() {
-            return levelOfUser(user);
+            return Math.max(levelOfUser(user), RecordTail.level(this));
         }
     }
 

@@ -208,8 +208,31 @@ final class AccessHandler {
                     + " and cannot have a password.");
         }
         return refusalOf(run, submission, put)
-                .orElseGet(
-                        () -> put(run, submission, Family.USER, put.name(), Access.encode(put, binding), precondition));
+                .orElseGet(() -> put(
+                        run,
+                        submission,
+                        Family.USER,
+                        put.name(),
+                        Access.encode(put, binding),
+                        tokensOfFormerPassword(run, put),
+                        precondition));
+    }
+
+    /** The ids of the tokens that were obtained with a password that the command replaces. */
+    private static List<String> tokensOfFormerPassword(BatchContext run, AccessCommand.PutUser put) {
+        boolean replacesPassword = Access.user(run.map(), put.name(), run.revision())
+                .map(Access.User::passwordHash)
+                .filter(former -> !former.isEmpty() && !former.equals(put.passwordHash()))
+                .isPresent();
+        if (!replacesPassword || run.formatLevel() < EntryCodec.LEVEL_OF_SAFE_DEFAULTS) {
+            return List.of();
+        }
+        return TokenIndex.ofUsers(run, Set.of(put.name())).stream()
+                .filter(id -> !Access.token(run.map(), id, run.revision())
+                        .orElseThrow()
+                        .passwordId()
+                        .isEmpty())
+                .toList();
     }
 
     /** Fills in the roles and the password that the command leaves as they are. */
@@ -227,6 +250,12 @@ final class AccessHandler {
         Optional<Access.User> user = Access.user(run.map(), put.user(), run.revision());
         if (user.isEmpty()) {
             return Optional.of(new Outcome.AccessUnknown("user", put.user()));
+        }
+        // A node checked the password before it proposed the command, and may not have known of a change yet.
+        if (!put.passwordId().isEmpty()
+                && !put.passwordId().equals(Access.passwordId(user.get().passwordHash()))) {
+            return Optional.of(
+                    new Outcome.AccessRefused("The password of " + put.user() + " has changed. Sign in again."));
         }
         boolean own = submission.user().equals(put.user());
         Optional<Outcome> denied =
@@ -307,6 +336,18 @@ final class AccessHandler {
             String name,
             Bytes content,
             Precondition precondition) {
+        return put(run, submission, family, name, content, List.of(), precondition);
+    }
+
+    /** @param endedTokens are revoked in the same revision */
+    private static Outcome put(
+            BatchContext run,
+            Submission submission,
+            Family family,
+            String name,
+            Bytes content,
+            List<String> endedTokens,
+            Precondition precondition) {
         var changes = new AccessChanges(run);
         long former = changes.revisionOf(family, name);
         Optional<Outcome> refusal = KeyHandler.preconditionRefusal(Key.of(name), former, precondition)
@@ -315,6 +356,7 @@ final class AccessHandler {
             return refusal.get();
         }
         changes.put(family, name, content);
+        endedTokens.forEach(id -> changes.delete(Family.TOKEN, id));
         if (former == 0) {
             changes.addToShare(family, name, submission.user());
         }

@@ -19,10 +19,14 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
+import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.data.Tagged;
 import dev.parley.store.data.Version;
+import dev.parley.store.merkle.Sha256;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -89,8 +93,18 @@ public final class Access {
      *
      * @param hash SHA-256 over the cluster's id and the secret
      * @param expiresAtMillis Unix; 0: never
+     * @param passwordId see {@link AccessCommand.PutToken}
      */
-    public record Token(String name, String user, Bytes hash, long expiresAtMillis, long revision) implements Entry {
+    public record Token(
+            String name,
+            String user,
+            Bytes hash,
+            long expiresAtMillis,
+            long revision,
+
+            @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_SAFE_DEFAULTS)
+            String passwordId)
+            implements Entry {
         public boolean isOver(long nowMillis) {
             return expiresAtMillis != 0 && expiresAtMillis <= nowMillis;
         }
@@ -146,6 +160,12 @@ public final class Access {
 
     public static Optional<User> user(MapView view, String name, long revision) {
         return find(view, Family.USER, name, revision).map(User.class::cast);
+    }
+
+    /** Identifies a password by its hash. Without the salt in that hash, the id is of no use for guessing the password. */
+    public static String passwordId(String passwordHash) {
+        return HexFormat.of()
+                .formatHex(Sha256.begin().digest(Bytes.utf8(passwordHash).unsafeArray()), 0, 16);
     }
 
     /** The revision that created the user who now has this name; 0 if there is no such user. */
@@ -340,11 +360,11 @@ public final class Access {
     }
 
     public static Bytes encode(AccessCommand.PutToken put) {
-        return new BinaryWriter(128)
+        BinaryWriter out = new BinaryWriter(128)
                 .text(put.user())
                 .shortBytes(put.hash().unsafeArray())
-                .i64(put.expiresAtMillis())
-                .toBytes();
+                .i64(put.expiresAtMillis());
+        return RecordTail.write(out, put).toBytes();
     }
 
     /** @param content as {@link #encode(AccessCommand.PutToken)} returns it */
@@ -354,6 +374,6 @@ public final class Access {
 
     private static Entry token(String id, Version.Live live) {
         BinaryReader in = new BinaryReader(live.value());
-        return new Token(id, in.text(), in.shortBytes(), in.i64(), live.modRevision());
+        return RecordTail.read(in, new Token(id, in.text(), in.shortBytes(), in.i64(), live.modRevision(), ""));
     }
 }

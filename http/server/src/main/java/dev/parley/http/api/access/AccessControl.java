@@ -6,6 +6,7 @@ import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.UserLimit;
 import dev.parley.http.api.cluster.metrics.LimitMeters;
 import dev.parley.http.api.cluster.peer.InternalAnswers;
+import dev.parley.http.api.cluster.peer.PublishedSecret;
 import dev.parley.http.api.route.RouteRights.Openness;
 import dev.parley.http.api.settings.Environment;
 import dev.parley.http.api.settings.HttpConfig;
@@ -353,12 +354,12 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     /** Without rights it makes no difference who asks, but the audit log names those who say so. */
     private Caller anybody(String address, Object basis, Trail trail, Optional<Proof> proof) {
         proof.ifPresent(known -> trail.by(known.user()));
-        return new Caller("", address, () -> !enforces(), 0, 0, "", this, basis, trail);
+        return new Caller("", address, () -> !enforces(), 0, 0, "", "", this, basis, trail);
     }
 
     private Caller caller(Optional<Proof> proof, String address, Object basis, Trail trail) {
         if (proof.isEmpty()) {
-            return new Caller("", address, () -> true, 0, 0, "", this, basis, trail);
+            return new Caller("", address, () -> true, 0, 0, "", "", this, basis, trail);
         }
         Proof known = proof.get();
         trail.by(known.user());
@@ -369,6 +370,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
                 known.endsAtMillis(),
                 known.expiresAtMillis(),
                 known.instance(),
+                known.passwordId(),
                 this,
                 basis,
                 trail);
@@ -462,8 +464,17 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     }
 
     /** What the cluster keeps of a password. @throws Problem when it is too long */
+    public String hash(String user, String password) {
+        return authenticator.hash(user, password);
+    }
+
     public String hash(String password) {
-        return authenticator.hash(password);
+        return hash("", password);
+    }
+
+    /** Whether anybody can act as this cluster's operator, with the secret from the Compose files. */
+    public boolean acceptsPublishedSecret() {
+        return PublishedSecret.isAdmittedBy(secrets);
     }
 
     // -- what they may do -------------------------------------------------------------------------------------------

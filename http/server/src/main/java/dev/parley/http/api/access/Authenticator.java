@@ -25,8 +25,13 @@ final class Authenticator {
      * @param counts whether it still does, for an answer that lasts
      * @param endsAtMillis Unix; 0: never
      * @param credential names what was shown, for {@link #again}; no secret
+     * @param passwordId see {@link dev.parley.http.api.caller.Caller#passwordId}
      */
-    record Proof(String user, BooleanSupplier counts, long endsAtMillis, String credential) {
+    record Proof(String user, BooleanSupplier counts, long endsAtMillis, String credential, String passwordId) {
+        Proof(String user, BooleanSupplier counts, long endsAtMillis, String credential) {
+            this(user, counts, endsAtMillis, credential, "");
+        }
+
         /** Of whoever knows the secret of the cluster. */
         static final Proof OPERATOR = new Proof(Submission.OPERATOR, () -> true, 0, "operator");
 
@@ -206,7 +211,8 @@ final class Authenticator {
                         token.user(),
                         () -> ofUsersToken(authorization).isPresent(),
                         token.expiresAtMillis(),
-                        TOKEN + token.name()));
+                        TOKEN + token.name(),
+                        token.passwordId()));
     }
 
     /** A program acts as the user of its instance. What it makes of its token ends soon after it. */
@@ -236,7 +242,11 @@ final class Authenticator {
         if (credential.startsWith(TOKEN)) {
             return live(named)
                     .map(token -> new Proof(
-                            token.user(), () -> live(named).isPresent(), token.expiresAtMillis(), credential));
+                            token.user(),
+                            () -> live(named).isPresent(),
+                            token.expiresAtMillis(),
+                            credential,
+                            token.passwordId()));
         }
         if (credential.startsWith(PASSWORD)) {
             String user = named.substring(named.indexOf(' ') + 1);
@@ -285,7 +295,8 @@ final class Authenticator {
     /** @param hash against which the credential was verified; the password may have changed since */
     private Proof whilePasswordIs(String user, String hash, long endsAtMillis) {
         String credential = PASSWORD + secrets.sign("password." + hash) + " " + user;
-        return new Proof(user, () -> rights.passwordHash(user).equals(hash), endsAtMillis, credential);
+        return new Proof(
+                user, () -> rights.passwordHash(user).equals(hash), endsAtMillis, credential, Access.passwordId(hash));
     }
 
     private Optional<Proof> ofBasic(String user, String password, String address) {
@@ -324,7 +335,7 @@ final class Authenticator {
     }
 
     /** What the cluster keeps of a password. @throws Problem when it is too long */
-    String hash(String password) {
-        return passwords.hash(password);
+    String hash(String user, String password) {
+        return passwords.hash(password, rights.passwordHash(user));
     }
 }

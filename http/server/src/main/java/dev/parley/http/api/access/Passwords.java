@@ -57,6 +57,17 @@ final class Passwords {
         return OpenBSDBCrypt.generate(password.toCharArray(), salt, COST);
     }
 
+    /**
+     * Keeps the stored hash if the password is the same, so that a script that sets it at every run ends no session. The time that this takes
+     * does not depend on the result, because the caller may not be allowed to learn it.
+     *
+     * @param stored empty for a user without a password
+     */
+    String hash(String password, String stored) {
+        String fresh = hash(password);
+        return !stored.isEmpty() && check(password, stored) ? stored : fresh;
+    }
+
     /** A hash that is as expensive to guess as the stored one, but is the same on every node for the same context. */
     static String repeatableHash(String password, String context) {
         byte[] salt = Arrays.copyOf(Sha256.begin().digest(context.getBytes(StandardCharsets.UTF_8)), SALT_BYTES);

@@ -23,12 +23,14 @@ import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.UserName;
 import dev.parley.store.command.AccessCommand;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
+import dev.parley.store.view.ClusterState;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +97,8 @@ public final class TokenResource implements Resource {
                     secret.id(),
                     user,
                     secret.hash(cluster),
-                    end(request.caller(), user, body.duration("ttl", Duration.ofSeconds(1), TTL_MAX)));
+                    end(request.caller(), user, body.duration("ttl", Duration.ofSeconds(1), TTL_MAX)),
+                    passwordId(request, user));
         });
         request.trail().describe("create a token for " + command.user());
         Result result =
@@ -132,6 +135,22 @@ public final class TokenResource implements Resource {
                             + ", and a new token for the same user cannot outlive it. Use a shorter ttl, or omit it.");
         }
         return asked == 0 ? last : asked;
+    }
+
+    /**
+     * A token that users create for themselves ends with the password behind their own credential, so no chain of tokens outlives it. A token
+     * for another user does not, because that user's service depends on it. Signing in must also work during an upgrade.
+     */
+    private static String passwordId(ApiRequest request, String user) {
+        Caller caller = request.caller();
+        if (!user.equals(caller.user()) || caller.passwordId().isEmpty()) {
+            return "";
+        }
+        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), request.onlyTimeout()).open(request.replica())) {
+            return ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_SAFE_DEFAULTS
+                    ? caller.passwordId()
+                    : "";
+        }
     }
 
     private Answer delete(Context ctx) {

@@ -69,6 +69,7 @@ public final class Caller {
     private final long endsAtMillis;
     private final long expiresAtMillis;
     private final String instance;
+    private final String passwordId;
     private final String address;
     private final Trail trail;
     private final Set<Need> needs = ConcurrentHashMap.newKeySet(2);
@@ -77,7 +78,7 @@ public final class Caller {
     private final Map<Object, Need> held = new ConcurrentHashMap<>();
 
     private Caller(String user, Judge judge) {
-        this(user, "", () -> true, 0, 0, "", judge, judge.basis(), Trail.NONE);
+        this(user, "", () -> true, 0, 0, "", "", judge, judge.basis(), Trail.NONE);
     }
 
     /**
@@ -87,6 +88,7 @@ public final class Caller {
      * @param endsAtMillis when it ends by itself, Unix; 0: never
      * @param expiresAtMillis see {@link #expiresAtMillis}
      * @param instance see {@link #instance}
+     * @param passwordId see {@link #passwordId}
      * @param basis that of the judge before it was looked at what the user showed
      * @param trail of the request
      */
@@ -97,10 +99,11 @@ public final class Caller {
             long endsAtMillis,
             long expiresAtMillis,
             String instance,
+            String passwordId,
             Judge judge,
             Object basis,
             Trail trail) {
-        this(user, address, false, known, endsAtMillis, expiresAtMillis, instance, judge, basis, trail);
+        this(user, address, false, known, endsAtMillis, expiresAtMillis, instance, passwordId, judge, basis, trail);
     }
 
     private Caller(
@@ -111,6 +114,7 @@ public final class Caller {
             long endsAtMillis,
             long expiresAtMillis,
             String instance,
+            String passwordId,
             Judge judge,
             Object basis,
             Trail trail) {
@@ -122,13 +126,14 @@ public final class Caller {
         this.endsAtMillis = endsAtMillis;
         this.expiresAtMillis = expiresAtMillis;
         this.instance = instance;
+        this.passwordId = passwordId;
         this.judge = judge;
         this.firstBasis = basis;
     }
 
     /** Somebody who showed a token that counts for nothing. */
     public static Caller mistaken(String address, Judge judge, Trail trail) {
-        return new Caller("", address, true, () -> true, 0, 0, "", judge, judge.basis(), trail);
+        return new Caller("", address, true, () -> true, 0, 0, "", "", judge, judge.basis(), trail);
     }
 
     /** What the audit log is told of this caller's request. */
@@ -163,6 +168,11 @@ public final class Caller {
     /** Identifies the instance of a process whose token the caller has shown; empty for other credentials. */
     public String instance() {
         return instance;
+    }
+
+    /** Identifies the password that the caller has shown, or with which the caller's token was obtained; empty for other credentials. */
+    public String passwordId() {
+        return passwordId;
     }
 
     /** Reads only the clock, so any thread may call this at any rate. */

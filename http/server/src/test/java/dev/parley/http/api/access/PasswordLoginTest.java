@@ -8,7 +8,11 @@ import dev.parley.store.command.RenewLogin;
 import dev.parley.store.command.Submission;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.SingleNode;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.io.Writer;
 import java.lang.reflect.Proxy;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -109,6 +113,40 @@ final class PasswordLoginTest {
         assertEquals(200, useAfter(Duration.ofMinutes(6), second));
         enforced.done("DELETE /v1/access/users/patroni");
         assertEquals(401, useAfter(Duration.ZERO, second));
+    }
+
+    private static String basic(String password) {
+        return "Authorization: Basic "
+                + Base64.getEncoder().encodeToString(("patroni:" + password).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private int status(String header) {
+        return enforced.send("GET /v1/access", header).status();
+    }
+
+    @Test
+    void aNewPasswordEndsEveryTokenThatWasObtainedWithTheOldOne() throws Exception {
+        String session = enforced.token("patroni", basic("first"));
+        String copy = enforced.token("patroni", session);
+        String ofLogin = enforced.token("patroni", "Authorization: " + logIn("first"));
+        String ofService = enforced.token("patroni", enforced.root());
+        String rotated = enforced.token("patroni", ofService);
+        String ofOtherUser = enforced.token("ann", session);
+
+        try (Socket watch = enforced.server().connect()) {
+            watch.getOutputStream()
+                    .write(("GET /v1/watch?key=a HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" + copy
+                                    + "\r\n\r\n")
+                            .getBytes(StandardCharsets.UTF_8));
+            var response = new BufferedReader(new InputStreamReader(watch.getInputStream(), StandardCharsets.UTF_8));
+            assertEquals("HTTP/1.1 200 OK", response.readLine());
+            setPassword("second");
+            response.transferTo(Writer.nullWriter()); // returns when the node has ended the stream
+        }
+
+        List.of(session, copy, ofLogin).forEach(ended -> assertEquals(401, status(ended)));
+        List.of(ofService, rotated, ofOtherUser).forEach(kept -> assertEquals(200, status(kept)));
+        assertEquals(200, status(enforced.token("patroni", basic("second"))));
     }
 
     @Test

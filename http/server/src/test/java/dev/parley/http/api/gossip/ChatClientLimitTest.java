@@ -82,7 +82,7 @@ final class ChatClientLimitTest {
     }
 
     private String connect(String user) {
-        var caller = new Caller(user, "", () -> true, 0, 0, "", JUDGE, JUDGE.basis(), Trail.NONE);
+        var caller = new Caller(user, "", () -> true, 0, 0, "", "", JUDGE, JUDGE.basis(), Trail.NONE);
         var socket = new ChatSocket(service, node.replica(), caller, "lobby", "guest", Optional.empty(), "request");
         var session = new Session();
         sockets.add(socket);

@@ -18,6 +18,10 @@ public final class PublishedSecret {
 
     private PublishedSecret() {}
 
+    public static boolean isAdmittedBy(InternalAnswers node) {
+        return node.admits(Optional.of(InternalAnswers.headerOf(SECRET)));
+    }
+
     /** @param otherSecrets count too, because a node accepts them until the exchange of its secret is finished */
     public static boolean isAmong(Optional<String> secret, List<String> otherSecrets) {
         return secret.filter(SECRET::equals).isPresent() || otherSecrets.contains(SECRET);
