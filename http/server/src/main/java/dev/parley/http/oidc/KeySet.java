@@ -15,13 +15,13 @@ import com.nimbusds.jose.util.JSONObjectUtils;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import java.text.ParseException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +32,12 @@ public final class KeySet {
 
     private static final int RSA_BITS_MIN = 2_048;
     private static final int RSA_BITS_MAX = 8_192;
+
+    public static final String NO_USABLE_KEY = "The key set has no public signing key that is RSA with " + RSA_BITS_MIN
+            + " to " + RSA_BITS_MAX + " bits, or EC on P-256, P-384 or P-521.";
+    public static final String TOO_LARGE =
+            "The issuer's signing keys are larger than " + Limits.ISSUER_KEYS_BYTES_MAX + " bytes in total.";
+
     private static final Map<Curve, JWSAlgorithm> CURVES =
             Map.of(Curve.P_256, JWSAlgorithm.ES256, Curve.P_384, JWSAlgorithm.ES384, Curve.P_521, JWSAlgorithm.ES512);
 
@@ -45,30 +51,46 @@ public final class KeySet {
         this.keys = keys;
     }
 
-    /** Reads a JSON Web Key Set. As RFC 7517 recommends, unusable keys are skipped, but at least one key must remain. */
+    /** Reads a JSON Web Key Set that an administrator supplies, and refuses one that cannot be what was meant. */
     public static KeySet parse(byte[] json) throws ProviderFailure {
-        if (json.length > ProviderClient.BODY_BYTES_MAX) {
-            throw new ProviderFailure(
-                    "The issuer's key set is larger than " + ProviderClient.BODY_BYTES_MAX + " bytes.");
+        if (members(json).stream().anyMatch(KeySet::isPrivate)) {
+            throw new ProviderFailure("The key set contains a private key.");
         }
-        List<SigningKey> usable = new ArrayList<>();
-        for (Map<String, Object> fields : members(json)) {
-            if (fields != null && fields.containsKey("d")) {
-                throw new ProviderFailure("The key set contains a private key.");
-            }
-            signingKey(fields).ifPresent(usable::add);
+        KeySet set = ofPublished(json);
+        if (set.keys.isEmpty()) {
+            throw new ProviderFailure(NO_USABLE_KEY);
         }
-        if (usable.isEmpty()) {
-            throw new ProviderFailure("The key set has no signing key that is RSA with " + RSA_BITS_MIN + " to "
-                    + RSA_BITS_MAX + " bits, or EC on P-256, P-384 or P-521.");
-        }
-        usable.sort(Comparator.comparing(SigningKey::id).thenComparing(SigningKey::json));
-        var set = new KeySet(List.copyOf(usable));
-        if (set.toBytes().size() > Limits.ISSUER_KEYS_BYTES_MAX) {
-            throw new ProviderFailure(
-                    "The issuer's signing keys are larger than " + Limits.ISSUER_KEYS_BYTES_MAX + " bytes in total.");
+        if (set.isTooLarge()) {
+            throw new ProviderFailure(TOO_LARGE);
         }
         return set;
+    }
+
+    /**
+     * Reads the set that an issuer publishes. As RFC 7517 recommends, unusable keys are skipped, and so are those whose private part anybody
+     * can read. The result may be empty: the issuer has then withdrawn all keys that Parley could use.
+     */
+    static KeySet ofPublished(byte[] json) throws ProviderFailure {
+        return new KeySet(members(json).stream()
+                .filter(fields -> !isPrivate(fields))
+                .flatMap(fields -> signingKey(fields).stream())
+                .sorted(Comparator.comparing(SigningKey::id).thenComparing(SigningKey::json))
+                .toList());
+    }
+
+    private static boolean isPrivate(@Nullable Map<String, Object> fields) {
+        return fields != null && fields.containsKey("d");
+    }
+
+    /** Whether the set cannot be stored. */
+    public boolean isTooLarge() {
+        return toBytes().size() > Limits.ISSUER_KEYS_BYTES_MAX;
+    }
+
+    /** This set without the keys that the other one lacks. */
+    public KeySet retaining(KeySet other) {
+        Set<String> kept = other.keys.stream().map(SigningKey::json).collect(Collectors.toSet());
+        return new KeySet(keys.stream().filter(key -> kept.contains(key.json())).toList());
     }
 
     /** Reads the result of {@link #toBytes}, or the empty value of an issuer whose keys have not been fetched yet. */
@@ -81,6 +103,10 @@ public final class KeySet {
     }
 
     private static List<Map<String, Object>> members(byte[] json) throws ProviderFailure {
+        if (json.length > ProviderClient.BODY_BYTES_MAX) {
+            throw new ProviderFailure(
+                    "The issuer's key set is larger than " + ProviderClient.BODY_BYTES_MAX + " bytes.");
+        }
         try {
             return Arrays.asList(
                     Objects.requireNonNull(JSONObjectUtils.getJSONObjectArray(ProviderJson.parse(json), "keys")));

@@ -117,7 +117,7 @@ public final class ProviderClient implements AutoCloseable {
 
     /** Bypasses the cache of discovery documents. The caller limits the rate. */
     public KeySet fetchKeys(IssuerSettings issuer) throws ProviderFailure {
-        return KeySet.parse(get(issuer, fetchDiscovery(issuer).endpoint("jwks_uri")));
+        return KeySet.ofPublished(get(issuer, fetchDiscovery(issuer).endpoint("jwks_uri")));
     }
 
     public Reply postForm(IssuerSettings issuer, URI url, Map<String, String> form, Map<String, String> headers)

@@ -12,6 +12,7 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.http.oidc.InvalidJwt;
 import dev.parley.http.oidc.Jwt;
 import dev.parley.http.oidc.KeyFetches;
+import dev.parley.http.oidc.KeySet;
 import dev.parley.http.oidc.ProviderClient;
 import dev.parley.http.oidc.ProviderFailure;
 import dev.parley.store.access.IssuerSettings;
@@ -175,7 +176,7 @@ public final class Issuers implements AutoCloseable {
         }
     }
 
-    /** Why this node's latest fetches failed, by the name of the issuer. Waits briefly for running fetches. */
+    /** Why this node's latest fetches failed or found no key, by the name of the issuer. Waits briefly for running fetches. */
     Map<String, String> fetchFailures(Predicate<String> names) {
         Map<String, KeyFetches.Fetch> latest = sources().stream()
                 .filter(source -> names.test(source.name()))
@@ -185,8 +186,15 @@ public final class Issuers implements AutoCloseable {
         Map<String, String> failures = new HashMap<>();
         latest.forEach((name, fetch) -> fetch.failure()
                 .getNow(Optional.of("The issuer has not responded yet."))
+                .or(() -> Optional.of(KeySet.NO_USABLE_KEY).filter(reason -> hasNoKeys(name)))
                 .ifPresent(reason -> failures.put(name, reason)));
         return failures;
+    }
+
+    private boolean hasNoKeys(String name) {
+        return rights.issuers().stream()
+                .anyMatch(issuer ->
+                        issuer.name().equals(name) && issuer.keys().ids().isEmpty());
     }
 
     /** Discards an issuer's schedule, so that saving an unchanged issuer fetches its keys at once. */
@@ -231,14 +239,24 @@ public final class Issuers implements AutoCloseable {
     private Optional<String> fetchAndStore(Access.Issuer issuer) {
         provider.retain(all().stream().map(Access.Issuer::settings).toList());
         try {
-            Bytes keys = provider.fetchKeys(issuer.settings()).toBytes();
-            return keys.equals(issuer.keys()) ? Optional.empty() : store(issuer, keys);
+            KeySet published = provider.fetchKeys(issuer.settings());
+            if (!published.isTooLarge()) {
+                return store(issuer, published.toBytes());
+            }
+            // Such a set brings no new keys, but still shows which of the stored ones were withdrawn.
+            return store(
+                            issuer,
+                            KeySet.ofStored(issuer.keys()).retaining(published).toBytes())
+                    .or(() -> Optional.of(KeySet.TOO_LARGE));
         } catch (ProviderFailure failure) {
             return Optional.of(failure.getMessage());
         }
     }
 
     private Optional<String> store(Access.Issuer issuer, Bytes keys) {
+        if (keys.equals(issuer.keys())) {
+            return Optional.empty();
+        }
         var command = new IssuerCommand.StoreKeys(issuer.name(), issuer.revision(), keys);
         byte[] origin =
                 new JsonWriter(64).object().name("node").text(node).end().toBytes();

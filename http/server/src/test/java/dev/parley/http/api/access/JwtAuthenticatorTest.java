@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -220,6 +221,52 @@ final class JwtAuthenticatorTest {
         provider.rotate();
         assertEquals(200, await().until(() -> read(jwt()).status(), status -> status != 503));
         assertRefused("signature", old);
+    }
+
+    private JsonNode publish(int status, String keySet) {
+        provider.handle("/keys", exchange -> TestProvider.respond(exchange, status, keySet));
+        enforced.done(putIssuer("k8s", ""));
+        return await().until(() -> enforced.done("GET /v1/access/issuers/k8s"), issuer -> !issuer.toString()
+                .contains("not responded yet"));
+    }
+
+    @Test
+    void aSetWithoutUsableKeysWithdrawsTheLastKey() {
+        String own = provider.keySet();
+        String token = jwt();
+        for (String keySet : List.of(
+                "{\"keys\":[]}",
+                "{\"keys\":[{\"kty\":\"oct\",\"k\":\"AAAA\"}]}",
+                own.replace("\"kty\"", "\"d\":\"AAAA\",\"kty\""))) {
+            assertEquals(200, read(token).status());
+            assertTrue(publish(200, keySet).path("fetch_error").asString("").contains("no public signing key"), keySet);
+            now.addAndGet(10_000); // refills the limit on lookups
+            assertRefused("signature", token);
+            assertFalse(publish(200, own).has("fetch_error"));
+        }
+    }
+
+    @Test
+    void aResponseThatIsNoKeySetWithdrawsNothing() {
+        for (String body : List.of("", "{}", "{\"keys\":null}", "{\"keys\":[", "<html>")) {
+            assertTrue(publish(200, body).has("fetch_error"), body);
+            assertEquals(200, read(jwt()).status(), body);
+        }
+        assertTrue(publish(503, "{\"keys\":[]}").has("fetch_error"));
+        assertEquals(200, read(jwt()).status());
+    }
+
+    @Test
+    void aSetThatIsTooLargeToStoreStillWithdrawsKeys() {
+        String others = (",{\"kty\":\"RSA\",\"e\":\"AQAB\",\"n\":\"" + "_".repeat(1_000) + "\"}").repeat(40) + "]}";
+        String token = jwt();
+        assertTrue(
+                publish(200, provider.keySet().replace("]}", others)).toString().contains("larger than"));
+        assertEquals(200, read(token).status());
+
+        assertEquals(
+                0, publish(200, "{\"keys\":[null" + others).required("key_ids").size());
+        assertNotEquals(200, read(token).status());
     }
 
     @Test
