@@ -44,7 +44,8 @@ async function edit(hook) {
   const id = h('input', { value: hook.id ?? '', required: true, disabled: Boolean(hook.id) });
   const event = h('input', { value: hook.event, required: true });
   const url = h('input', { type: 'url', value: hook.url_hidden ? '' : hook.url ?? '', required: true, placeholder: 'https://' });
-  const format = h('select', Object.entries(FORMATS).map(([value, text]) => h('option', { value, selected: value === hook.format }, text)));
+  const chosen = hook.id ? hook.format ?? 'json' : '';
+  const format = h('select', Object.entries({ '': 'Choose by the URL', ...FORMATS }).map(([value, text]) => h('option', { value, selected: value === chosen }, text)));
   const consoleUrl = h('input', { type: 'url', value: hook.console_url ?? '', placeholder: location.origin });
   const profiles = h('input', { value: hook.profiles?.join(', ') ?? '', spellcheck: 'false' });
   const prefix = h('input', { value: hook.prefix ?? '', spellcheck: 'false' });
@@ -62,7 +63,7 @@ async function edit(hook) {
     act: () => write('PUT', at('/v1/hooks', id.value), {
       body: {
         event: event.value, url: url.value, priority: hook.priority, prefix: prefix.value.trim() || undefined, profiles: profiles.value.match(/[^\s,]+/g) ?? undefined,
-        ...(format.value !== 'json' && { format: format.value, console_url: consoleUrl.value || location.origin }),
+        format: format.value || undefined, ...(format.value !== 'json' && { console_url: consoleUrl.value || location.origin }),
       },
       headers: hook.revision ? { 'If-Match': `"${hook.revision}"` } : { 'If-None-Match': '*' },
     }),

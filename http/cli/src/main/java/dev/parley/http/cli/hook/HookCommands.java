@@ -89,7 +89,7 @@ public final class HookCommands {
                 converter = OneLine.class,
                 paramLabel = "<format>",
                 description = "The body that the receiver expects: slack, mattermost, teams, google-chat, discord, or"
-                        + " json for the whole event. Default: json.")
+                        + " json for the whole event. Default: the chat that the URL belongs to, or else json.")
         String format = "";
 
         @Option(

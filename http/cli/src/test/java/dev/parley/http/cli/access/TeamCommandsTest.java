@@ -123,9 +123,11 @@ final class TeamCommandsTest {
     }
 
     @Test
-    void aChatsHookIsTestedAndAWrongFormatIsNoticed() {
+    void aChatsHookGetsTheChatsFormatAndIsTested() {
         String url = "--url=http://127.0.0.1:9/hooks/abcdefghijklmnopqrstuvwxy1";
-        assertContains("Use the format mattermost", as("admin", "hook", "put", "chat", url));
+        assertEquals("hook chat", as("admin", "hook", "put", "chat", url).strip());
+        assertContains("mattermost", as("admin", "hook", "show", "chat"));
+        assertContains("Use the format mattermost", as("admin", "hook", "put", "chat", url, "--format=json"));
         assertContains("Use the format mattermost", as("admin", "hook", "list"));
         assertEquals(
                 "hook chat",

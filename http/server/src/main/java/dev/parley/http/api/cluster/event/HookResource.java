@@ -168,11 +168,15 @@ public final class HookResource implements Resource {
         int priority =
                 body.number("priority", 0, Limits.HOOK_PRIORITY_MAX).orElse(0L).intValue();
         HookScope scope = scope(body);
-        return HookCommand.Save.of(id, events(body, scope), url(body), priority, scope, options(body));
+        String events = events(body, scope);
+        String url = url(body);
+        return HookCommand.Save.of(id, events, url, priority, scope, options(body, url));
     }
 
-    private static HookOptions options(JsonObject body) {
-        HookFormat format = HookFormat.parse(body.text("format").orElse(HookFormat.JSON.text()))
+    private static HookOptions options(JsonObject body, String url) {
+        // A chat must not get the whole event, whose data can quote a secret.
+        HookFormat byDefault = HookUrls.chatOf(url).orElse(HookFormat.JSON);
+        HookFormat format = HookFormat.parse(body.text("format").orElse(byDefault.text()))
                 .orElseThrow(() -> Problem.field(
                         "/format",
                         Stream.of(HookFormat.values())
