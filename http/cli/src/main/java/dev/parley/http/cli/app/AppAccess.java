@@ -141,16 +141,15 @@ final class AppAccess {
         return role.substring(ApplicationRole.PREFIX.length() + application.length());
     }
 
-    /** Warns if the new name gives the application's own roles access to the data of all teams. */
-    List<String> sharedNameWarnings(String newName) {
-        List<String> warnings = new ArrayList<>();
-        ownRoles.forEach((name, role) -> warnings.addAll(SharedNames.warnings(
+    /** Refuses a new name that gives the application's own roles access to the data of all teams. */
+    void requireNoSharedName(String newName) {
+        ownRoles.forEach((name, role) -> SharedNames.requireNone(
                 newName,
                 successor(name, newName),
                 role.permissions().stream()
                         .flatMap(permission -> carriedOver(permission, newName, true))
-                        .toList())));
-        return warnings;
+                        .filter(permission -> !role.permissions().contains(permission))
+                        .toList()));
     }
 
     /** Warns of wildcards such as {@code shop-*} that match only one of the two names. */

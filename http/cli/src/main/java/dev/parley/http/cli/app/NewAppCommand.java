@@ -68,6 +68,7 @@ public final class NewAppCommand extends AccessCommands.Asking {
                     ExitCode.USAGE, "specify --out to create a token, or --issuer and --claim to accept JWTs");
         }
         ApplicationRole role = wantedRole();
+        SharedNames.requireNone(name, role.name(), role.permissions());
         List<ApplicationRole> existing = ApplicationRole.allIn(readIfAllowed("/v1/access/roles"));
         requireNameFree(role, existing);
         for (ApplicationRole other : existing) {
@@ -79,7 +80,6 @@ public final class NewAppCommand extends AccessCommands.Asking {
             }
         }
         putGrantable(role).json().path("warnings").forEach(warning -> note("warning: " + warning.asString("")));
-        SharedNames.warnings(name, role.name(), role.permissions()).forEach(this::warn);
         putUser(role.user(), List.of(role.name()), binding);
         claims.warnOfWildcards(terminal);
         if (out == null) {

@@ -33,13 +33,14 @@ final class RenameAppCommand extends WholeAppCommand {
         requireOrdinaryName(newName);
         ChangePlan plan = plan();
         AppAttachments attachments = readAttachments();
+        attachments.access().requireNoSharedName(newName);
         List<AppStep> steps = new ArrayList<>(attachments.copies(newName));
         warnOfPeople(steps);
         if (!keepsOld) {
             steps.addAll(attachments.removals(false));
         }
         attachments.access().wildcardWarnings(newName).forEach(this::warn);
-        attachments.access().sharedNameWarnings(newName).forEach(this::warn);
+
         warnOfHooks();
         if (!check(plan, descriptions(steps))) {
             return;

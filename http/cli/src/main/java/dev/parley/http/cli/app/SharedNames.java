@@ -2,6 +2,8 @@ package dev.parley.http.cli.app;
 
 import dev.parley.http.cli.access.ApplicationRole;
 import dev.parley.http.cli.access.RestartSemaphore;
+import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.Verb;
@@ -12,19 +14,22 @@ import dev.parley.store.view.Ledgers;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The names under which Parley and its libraries keep the data of all teams. A service with such a name gets access to that data. */
+/** The names under which Parley and its libraries keep the data of all teams. A service with such a name would get access to that data. */
 final class SharedNames {
     private record Reach(String power, Predicate<Permission> isGrantedBy) {}
 
     private SharedNames() {}
 
     /** @param permissions those that were derived from the service's name and from the names that it coordinates */
-    static List<String> warnings(String service, String role, List<Permission> permissions) {
-        return reaches(service).stream()
-                .filter(reach -> permissions.stream().anyMatch(reach.isGrantedBy()))
-                .map(reach ->
-                        "the role " + role + " can " + reach.power() + "; choose another name unless you intend that")
-                .toList();
+    static void requireNone(String service, String role, List<Permission> permissions) {
+        for (Reach reach : reaches(service)) {
+            if (permissions.stream().anyMatch(reach.isGrantedBy())) {
+                throw new CommandFailure(
+                        ExitCode.USAGE,
+                        "the role " + role + " could " + reach.power()
+                                + "; choose another name, or grant that access with parley role put");
+            }
+        }
     }
 
     private static List<Reach> reaches(String service) {

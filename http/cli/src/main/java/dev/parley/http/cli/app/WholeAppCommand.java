@@ -1,5 +1,6 @@
 package dev.parley.http.cli.app;
 
+import dev.parley.http.api.access.AccessDoubt;
 import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.config.release.ChangePlan;
@@ -30,6 +31,11 @@ abstract class WholeAppCommand extends PlannedCommand {
 
     @Option(names = "--force", description = "Proceed even if instances are connected. They lose their configuration.")
     boolean force;
+
+    @Option(
+            names = "--keep-users",
+            description = "Leave users and roles as they are, so that their tokens keep working for the old name.")
+    boolean keepsUsers;
 
     static void requireOrdinaryName(String name) {
         requireApplication(name);
@@ -89,15 +95,30 @@ abstract class WholeAppCommand extends PlannedCommand {
     }
 
     private AppAccess readAccess() {
-        if (!new OwnPermissions(this).include("read access *")) {
-            warn(
-                    "users and roles are not changed, because you may not read all of them; an administrator can repeat this command to update them");
+        if (keepsUsers || !mayReadAccess()) {
             return new AppAccess(application, MissingNode.getInstance(), MissingNode.getInstance());
         }
         return new AppAccess(
                 application,
                 get("/v1/access/roles").json(),
                 get("/v1/access/users").json());
+    }
+
+    /** Tokens that stayed unnoticed would read the secrets of the next service with this name. */
+    private boolean mayReadAccess() {
+        if (new OwnPermissions(this).include("read access *")) {
+            return true;
+        }
+        // A review never changes users, and its approver is told to repeat the command.
+        if (!onlyPlans && !change.isReview()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the users and tokens of " + application + " would keep their access to that name, because you lack"
+                            + " the permission read access *; ask an administrator to run this command, or add --keep-users");
+        }
+        warn(
+                "users and roles are not changed, because you may not read all of them; an administrator can repeat this command to update them");
+        return false;
     }
 
     /** A hook runs as the user who last saved it, so only its owner should change it. */
@@ -175,6 +196,15 @@ abstract class WholeAppCommand extends PlannedCommand {
     }
 
     private NodeAnswer send(AppStep step, String url) {
-        return step.body().map(body -> put(url, body)).orElseGet(() -> delete(url));
+        try {
+            return step.body().map(body -> put(url, body)).orElseGet(() -> delete(url));
+        } catch (CommandFailure refused) {
+            // The steps only move or remove the access that users have. Older nodes do not know the parameter.
+            String doubt = refused.problem().path(AccessDoubt.ALLOW).asString("");
+            if (step.body().isEmpty() || AccessDoubt.parse(doubt).isEmpty()) {
+                throw refused;
+            }
+            return put(url + "?" + AccessDoubt.ALLOW + "=" + doubt, step.body().orElseThrow());
+        }
     }
 }

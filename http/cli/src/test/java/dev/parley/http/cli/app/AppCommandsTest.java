@@ -179,6 +179,22 @@ final class AppCommandsTest {
     }
 
     @Test
+    void tokensOutlastTheirServiceOnlyOnRequest() {
+        admin("config set cart/prod/n 1");
+        admin("service new cart --env prod --out " + directory.resolve("cart"));
+
+        assertRefused("dev", "service delete cart", "--keep-users");
+        assertRefused("dev", "service rename cart basket", "--keep-users");
+        node.output("dev", "service delete cart --plan");
+        assertEquals("1", node.output("cart", "config get cart/prod/n"));
+
+        node.output("dev", "service delete cart --keep-users");
+        assertEquals("", node.output("cart", "config list cart/prod/"));
+        admin("service delete cart");
+        assertRefused("cart", "access show", "401");
+    }
+
+    @Test
     void theApproverOfARenameIsToldWhoWouldBeLockedOut() {
         admin("config set cart/prod/n 1");
         admin("service new cart --env prod --out " + directory.resolve("cart"));

@@ -73,35 +73,37 @@ final class NewAppCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        services                   | write key services/web/1           | other teams' registrations
-        once-per                   | write key once-per/report          | other teams' job records
-        web --coordinate services  | write key services/shop/1          | other teams' registrations
-        web --coordinate once-per  | write key once-per/report          | other teams' job records
-        restarts.web               | write lock restarts.web-api.prod   | the restarts of other services
-        parley.audit               | read ledger parley.audit           | the ledger parley.audit,
+        services                   | other teams' registrations
+        once-per                   | other teams' job records
+        web --coordinate services  | other teams' registrations
+        web --coordinate once-per  | other teams' job records
+        restarts.web               | the restarts of other services
+        parley.audit               | the ledger parley.audit,
         """)
-    void aNameThatAllTeamsShareGetsAWarning(String arguments, String permission, String warning) {
-        assertEquals(ExitCode.OK, create(("service new " + arguments).split(" ", -1)), printed::toString);
+    void aNameThatAllTeamsShareIsRefused(String arguments, String cause) {
+        long revision = server.revision();
 
-        assertTrue(may(arguments.split(" ", -1)[0], permission));
-        assertTrue(printed.toString().contains(warning), printed::toString);
+        assertEquals(ExitCode.USAGE, create(("service new " + arguments).split(" ", -1)), printed::toString);
+        assertTrue(printed.toString().contains(cause), printed::toString);
+        assertEquals(revision, server.revision());
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"services-api", "once", "restarts", "parley", "services --env prod", "web --coordinate web"})
-    void aSimilarNameGetsNoWarning(String arguments) {
+    void aSimilarNameIsAccepted(String arguments) {
         assertEquals(ExitCode.OK, create(("service new " + arguments).split(" ", -1)), printed::toString);
 
         assertFalse(printed.toString().contains("warning"), printed::toString);
     }
 
     @Test
-    void aRenameToASharedNameGetsTheWarningToo() {
+    void aRenameToASharedNameIsRefusedToo() {
         create("service", "new", "web");
         server.put("/v1/config/web/prod/pool", "1");
 
-        assertEquals(ExitCode.OK, run("service", "rename", "web", "services", "--plan"), printed::toString);
+        assertEquals(ExitCode.USAGE, run("service", "rename", "web", "services"), printed::toString);
+        assertEquals(200, server.get("/v1/config/web/prod/pool").status());
         assertTrue(printed.toString().contains("other teams' registrations"), printed::toString);
     }
 
