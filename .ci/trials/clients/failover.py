@@ -25,7 +25,9 @@ LOOP_SECONDS = 2
 # When the lease has ended, the replica finds out whether it may lead, and PostgreSQL promotes itself.
 PROMOTION_SECONDS = 10
 SIGNED_IN_SECONDS = 12 * 60
-CREDENTIALS = {"username": "patroni", "password": os.environ["LOGIN_PASSWORD"]} if "LOGIN_PASSWORD" in os.environ else {}
+PASSWORD = os.environ.get("LOGIN_PASSWORD")
+# Without use_proxies, Patroni 3.0 asks for the members before it signs in, which today's etcd refuses too.
+CREDENTIALS = {"username": "patroni", "password": PASSWORD, "use_proxies": True} if PASSWORD else {}
 
 nodes = {url.rpartition(":")[2]: int(pid) for pid, url in re.findall(r"pid=(\d+) url=(\S+)", pathlib.Path(sys.argv[1]).read_text())}
 folder = pathlib.Path(sys.argv[2]).resolve()

@@ -38,6 +38,11 @@ record CallNeeds<Q extends Message>(Callers callers, boolean changes, BiFunction
         return new CallNeeds<>(Callers.NOT_MISTAKEN, false, (caller, request) -> List.of());
     }
 
+    /** Of what every user may know, even without a role. Clients need the members, for example, to find the other nodes. */
+    static <Q extends Message> CallNeeds<Q> anyUser() {
+        return toRead(request -> List.of());
+    }
+
     static <Q extends Message> CallNeeds<Q> toRead(Function<Q, List<Need>> of) {
         return toReadAs((caller, request) -> of.apply(request));
     }

@@ -176,7 +176,7 @@ final class EtcdCalls {
                         members + "MemberList",
                         "list the members",
                         MemberListRequest.getDefaultInstance(),
-                        CallNeeds.open(),
+                        CallNeeds.anyUser(),
                         memberCalls::list),
                 EtcdCall.single(
                         "cluster/member/remove",
@@ -212,14 +212,14 @@ final class EtcdCalls {
                         service + "Status",
                         "read the node's status",
                         nothing,
-                        CallNeeds.open(),
+                        CallNeeds.anyUser(),
                         cluster::status),
                 EtcdCall.single(
                         "maintenance/alarm",
                         service + "Alarm",
                         "ask about alarms",
                         AlarmRequest.getDefaultInstance(),
-                        CallNeeds.open(),
+                        CallNeeds.anyUser(),
                         cluster::alarm),
                 EtcdCall.single(
                         "maintenance/defragment",

@@ -494,7 +494,7 @@ final class LimitedUsersTest {
         assertEquals(0, leases.path("leases").size(), "of others");
         assertTable("A: b", """
             400 POST /v3/kv/range {"key":"%1$s"}
-            200 POST /v3/cluster/member/list {}
+            400 POST /v3/cluster/member/list {}
             204 OPTIONS /v1/locks/locks
             400 POST /v3/auth/user/add {"name":"ann","password":"x"}
             400 POST /v3/auth/user/changepw {"name":"nobody","password":"x"}
