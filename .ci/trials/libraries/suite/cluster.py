@@ -1,10 +1,8 @@
 """Three nodes with TLS and access control, their faults, and an administrator's requests."""
 
-import base64
 import http.client
 import json
 import os
-import secrets
 import signal
 import ssl
 import subprocess
@@ -41,18 +39,13 @@ class Cluster:
 
     def start(self) -> None:
         self._directory.mkdir()
-        for name in ("secret", "config.key"):
-            (self._directory / name).touch(0o600)
-            (self._directory / name).write_bytes(base64.b64encode(secrets.token_bytes(32)))
         for authority in ("pki", "foreign"):
             self._command("cert", "create", "--out", authority, *(f"n{node}=127.0.0.1:{port}" for node, port in self._ports.items()))
         self._tls = ssl.create_default_context(cafile=self.ca_file)
         for node in NODES:
             self._launch(node)
         self._await_ready()
-        self._command("admin", "admin", "--secret-file", "secret", "--out", "admin.access")
-        self._command("access", "enforce", PARLEY_ACCESS_FILE="admin.access")
-        self._authorization = (self._directory / "admin.access").read_text().removeprefix("Authorization:").strip()
+        self._authorization = (self._directory / "pki/admin.access").read_text().removeprefix("Authorization:").strip()
 
     def stop(self) -> None:
         for process in self._processes.values():
@@ -113,8 +106,8 @@ class Cluster:
         finally:
             connection.close()
 
-    def _command(self, *arguments: str, **variables: str) -> None:
-        environment = clean_environment() | {"PARLEY_ENDPOINT": self.endpoints[0], "PARLEY_CA_FILE": str(self.ca_file)} | variables
+    def _command(self, *arguments: str) -> None:
+        environment = clean_environment()
         done = subprocess.run(
             [self._launcher, *arguments], cwd=self._directory, env=environment, capture_output=True, text=True, check=False
         )
@@ -126,8 +119,9 @@ class Cluster:
             "id": f"n{node}",
             "port": self._ports[node],
             "data": f"n{node}",
-            "secret-file": "secret",
-            "config.key-file": "config.key",
+            "secret-file": "pki/secret",
+            "config.key-file": "pki/config.key",
+            "access.initial-admin-file": "pki/admin.access",
             "tls.directory": f"pki/n{node}/tls",
             "tls.mode": "require",
             "zookeeper.embedded.server-id": node,

@@ -48,8 +48,8 @@ final class Operator implements AutoCloseable {
             stop() { kill "-$2" "$(cat "$1.pid")"; wait "$(cat "$1.pid")" || true; }
             retry() { for _ in $(seq 60); do "$@" && return; sleep 1; done; false; }
             ready() { retry curl -fs -o /dev/null --cacert ca.pem "$1/readyz"; }
-            healthy() { curl -s --cacert ca.pem -H @ann.access "$1/v1/health" | grep -q '"status":"healthy"'; }
-            votes() { curl -s --cacert ca.pem -H @ann.access "$2/v1/members/$1" | grep -q '"voter":true'; }
+            healthy() { curl -s --cacert ca.pem -H @admin.access "$1/v1/health" | grep -q '"status":"healthy"'; }
+            votes() { curl -s --cacert ca.pem -H @admin.access "$2/v1/members/$1" | grep -q '"voter":true'; }
             serves() { for url; do retry parley kv put probe 1 --endpoint "$url"; done; }
             trap 'kill $(jobs -p)' EXIT
             set -e""";

@@ -7,6 +7,7 @@ import dev.parley.consistency.cluster.ReservedPorts.NodePorts;
 import dev.parley.consistency.procedures.ClusterModel.Node;
 import dev.parley.consistency.procedures.Procedure.OnAllNodes;
 import java.net.URI;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,9 +59,15 @@ final class Runbook {
         operator.run("cp pki/ca.pem ca.pem");
         operator.export("PARLEY_CA_FILE", "ca.pem");
         start(founders);
-        operator.run("(cd n1 && parley admin ann --config node.yaml --out ../ann.access)");
-        operator.export("PARLEY_ACCESS_FILE", "ann.access");
-        operator.run(at("n1", "access enforce"));
+        if (Files.exists(operator.file("pki/admin.access"))) {
+            operator.run("cp pki/admin.access admin.access");
+            operator.export("PARLEY_ACCESS_FILE", "admin.access");
+        } else {
+            // A run that includes an upgrade begins with version 1.5, and follows that version's guide.
+            operator.run("(cd n1 && parley admin admin --config node.yaml --out ../admin.access)");
+            operator.export("PARLEY_ACCESS_FILE", "admin.access");
+            operator.run(at("n1", "access enforce"));
+        }
     }
 
     void perform(PlannedStep step) {

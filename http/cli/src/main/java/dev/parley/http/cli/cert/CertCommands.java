@@ -23,10 +23,11 @@ public final class CertCommands {
 
     @Command(
             name = "create",
-            description = "Creates a directory for each node, with its node.yaml, the cluster secret, and TLS"
-                    + " certificates that are valid for a year. Run the command again with the same --out"
-                    + " to renew the certificates or to add nodes to the cluster. Existing settings and"
-                    + " secrets are kept.")
+            description = "Creates a directory for each node, with its node.yaml, the cluster secret, the key for"
+                    + " configuration secrets, and TLS certificates that are valid for a year. A new cluster"
+                    + " enforces access control from its start, and the administrator's token is in admin.access."
+                    + " Run the command again with the same --out to renew the certificates or to add nodes to the"
+                    + " cluster. That keeps the existing settings, and creates neither a key nor a token.")
     static final class Create extends BaseCommand implements Runnable {
         @Option(
                 names = "--out",
@@ -68,19 +69,31 @@ public final class CertCommands {
                         "each node needs a unique id, but the list contains a duplicate: " + String.join(" ", nodes));
             }
             var folder = new ClusterFolder(out, new CertificateMaker(cluster, Instant.now()));
+            boolean isNew = !folder.hasCluster();
             folder.write(plan(folder, places), places, hosts);
             places.forEach(place -> terminal.out().println(out.resolve(place.name()) + " is for " + place.url()));
+            if (isNew) {
+                terminal.out().println(folder.pathOf(SharedFile.ADMIN_TOKEN) + " has the token of the user admin");
+                terminal.out().println(folder.pathOf(SharedFile.SEALING_KEY) + " is the key of your secrets");
+            }
         }
 
         /** A node that is added to a folder belongs to the cluster in it. Otherwise, it would found a cluster of its own. */
         private ClusterPlan plan(ClusterFolder folder, List<NodePlace> places) {
             if (folder.isExtendedBy(places)) {
                 boolean isNamed = hasOption("--cluster");
-                Optional<ClusterPlan> existing = folder.clusters(cluster).stream()
+                List<ClusterPlan> clusters = folder.clusters(cluster);
+                Optional<ClusterPlan> existing = clusters.stream()
                         .filter(plan -> !isNamed || plan.id().equals(cluster))
                         .findFirst();
                 if (existing.isPresent()) {
                     return existing.get();
+                }
+                if (!clusters.isEmpty()) {
+                    throw new CertFailure(out + " belongs to the cluster "
+                            + clusters.getFirst().id()
+                            + "; leave out --cluster to add nodes to it, or choose another --out for the new cluster "
+                            + cluster + ". Nothing was written.");
                 }
                 spec.commandLine()
                         .getErr()
@@ -88,7 +101,7 @@ public final class CertCommands {
                                 + ", so the new configuration describes a new cluster of the nodes that"
                                 + " you have listed");
             }
-            return ClusterPlan.of(cluster, places);
+            return ClusterPlan.of(cluster, places, folder.sharedFiles());
         }
 
         private static boolean isHost(String text) {

@@ -15,8 +15,11 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,18 +59,45 @@ final class ClusterFolder {
         }
     }
 
-    /** Whether an earlier call has written this folder, and one of the nodes has no configuration in it. */
+    /** Whether an earlier call has completed a cluster in this folder. The nodes' folders may have been moved away since. */
+    boolean hasCluster() {
+        return (Files.exists(root.resolve("secret")) && Files.exists(root.resolve("ca.pem")))
+                || !clusters("").isEmpty();
+    }
+
+    /** Whether this folder has a cluster, and one of the nodes has no configuration in it. */
     boolean isExtendedBy(List<NodePlace> nodes) {
-        return Files.exists(root.resolve("secret"))
-                && nodes.stream()
-                        .anyMatch(
-                                node -> !Files.exists(root.resolve(node.name()).resolve(CONFIGURATION)));
+        return hasCluster() && nodes.stream().anyMatch(node -> !isConfigured(node));
+    }
+
+    private boolean isConfigured(NodePlace node) {
+        return Files.exists(root.resolve(node.name()).resolve(CONFIGURATION));
+    }
+
+    Path pathOf(SharedFile file) {
+        return root.resolve(file.fileName());
+    }
+
+    /** The shared files that this folder has, or that {@link #write} is going to create. */
+    Map<SharedFile, Path> sharedFiles() {
+        boolean isNew = !hasCluster();
+        return Stream.of(SharedFile.values())
+                .filter(file -> isNew || Files.exists(pathOf(file)))
+                .collect(Collectors.toMap(file -> file, this::pathOf));
     }
 
     /** @throws CertFailure when the folder cannot be read or written */
     void write(ClusterPlan cluster, List<NodePlace> nodes, List<String> sharedHosts) {
         requireNoForeignCertificates(nodes);
         try {
+            if (!hasCluster()) {
+                // These come first, so that a call that is interrupted and repeated cannot leave the cluster open.
+                directory(root);
+                for (SharedFile file : SharedFile.values()) {
+                    kept(pathOf(file), () -> file.generate(new SecureRandom()));
+                }
+            }
+            Map<SharedFile, String> shared = nodes.stream().allMatch(this::isConfigured) ? Map.of() : contents(cluster);
             Authorities authorities = authorities();
             String secret = kept(root.resolve("secret"), () -> NodeIdentity.newSecret(new SecureRandom()) + "\n");
             for (NodePlace node : nodes) {
@@ -76,11 +106,37 @@ final class ClusterFolder {
                         .toList();
                 writeCertificates(home.resolve("tls"), node.name(), hosts, authorities);
                 kept(home.resolve("secret"), () -> secret);
-                kept(home.resolve(CONFIGURATION), () -> cluster.configuration(node));
+                if (!isConfigured(node)) {
+                    for (var file : shared.entrySet()) {
+                        kept(home.resolve(file.getKey().fileName()), file::getValue);
+                    }
+                    NodeIdentity.replace(home.resolve(CONFIGURATION), cluster.configuration(node, shared.keySet()));
+                }
             }
         } catch (IOException | UncheckedIOException failure) {
             throw unwritable(failure);
         }
+    }
+
+    /** Reads the shared files for a new node. An operator who keeps one elsewhere has usually left the nodes' copies in place. */
+    private Map<SharedFile, String> contents(ClusterPlan cluster) throws IOException {
+        Map<SharedFile, Path> copies = new EnumMap<>(SharedFile.class);
+        // A key that has been added by hand may be named only in the configurations on the nodes' machines.
+        if (Files.exists(pathOf(SharedFile.SEALING_KEY))) {
+            copies.put(SharedFile.SEALING_KEY, pathOf(SharedFile.SEALING_KEY));
+        }
+        cluster.shared().forEach((file, copy) -> copies.put(file, Files.exists(pathOf(file)) ? pathOf(file) : copy));
+        Map<SharedFile, String> contents = new EnumMap<>(SharedFile.class);
+        for (var copy : copies.entrySet()) {
+            if (!Files.exists(copy.getValue())) {
+                throw new CertFailure("a new node needs the "
+                        + copy.getKey().setting().key() + " of the other nodes, but "
+                        + copy.getValue() + " does not exist; copy that file from a node to " + pathOf(copy.getKey())
+                        + ". Nothing was written.");
+            }
+            contents.put(copy.getKey(), UserText.read(copy.getValue(), ConfigException::new));
+        }
+        return contents;
     }
 
     /** Renewal replaces certificates and their keys, so a folder that no earlier call has written must not have any. */

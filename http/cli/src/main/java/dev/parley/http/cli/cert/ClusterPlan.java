@@ -5,7 +5,10 @@ import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.Setting;
 import dev.parley.http.node.config.ZooKeeperPeer;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -15,16 +18,18 @@ import java.util.stream.IntStream;
  *
  * @param peers the nodes that have a ZooKeeper server; empty if only the address of ZooKeeper is known
  * @param connect where the other nodes reach ZooKeeper
+ * @param shared the files that the nodes have, each with the path of a copy
  */
-record ClusterPlan(String id, List<ZooKeeperPeer> peers, String connect) {
+record ClusterPlan(String id, List<ZooKeeperPeer> peers, String connect, Map<SharedFile, Path> shared) {
     /** A new cluster, in which the first one, three or five nodes have a ZooKeeper server. */
-    static ClusterPlan of(String id, List<NodePlace> nodes) {
+    static ClusterPlan of(String id, List<NodePlace> nodes, Map<SharedFile, Path> shared) {
         int servers = nodes.size() >= 5 ? 5 : nodes.size() >= 3 ? 3 : 1;
         return ofPeers(
                 id,
                 IntStream.range(0, servers)
                         .mapToObj(server -> nodes.get(server).peer(server + 1))
-                        .toList());
+                        .toList(),
+                shared);
     }
 
     /** The cluster that a node.yaml describes; empty if the file is invalid or names no ZooKeeper server. */
@@ -40,29 +45,35 @@ record ClusterPlan(String id, List<ZooKeeperPeer> peers, String connect) {
         List<ZooKeeperPeer> peers = settings.givenValues(Setting.EMBEDDED_PEERS).stream()
                 .flatMap(peer -> ZooKeeperPeer.parse(peer).stream())
                 .toList();
+        Map<SharedFile, Path> shared = new EnumMap<>(SharedFile.class);
+        for (SharedFile kind : SharedFile.values()) {
+            settings.givenValues(kind.setting()).forEach(name -> shared.put(kind, file.resolveSibling(name)));
+        }
         return peers.isEmpty()
                 ? settings.givenValues(Setting.ZOOKEEPER_CONNECT).stream()
                         .findFirst()
-                        .map(connect -> new ClusterPlan(id, List.of(), connect))
-                : Optional.of(ofPeers(id, peers));
+                        .map(connect -> new ClusterPlan(id, List.of(), connect, shared))
+                : Optional.of(ofPeers(id, peers, shared));
     }
 
-    private static ClusterPlan ofPeers(String id, List<ZooKeeperPeer> peers) {
+    private static ClusterPlan ofPeers(String id, List<ZooKeeperPeer> peers, Map<SharedFile, Path> shared) {
         return new ClusterPlan(
                 id,
                 peers,
                 peers.stream()
                         .map(peer -> peer.host() + ":" + peer.clientPort())
-                        .collect(Collectors.joining(",")));
+                        .collect(Collectors.joining(",")),
+                shared);
     }
 
     /** The node.yaml of one node. Paths are relative to the folder in which the node starts. */
-    String configuration(NodePlace node) {
+    String configuration(NodePlace node, Collection<SharedFile> files) {
         String zookeeper = peers.stream()
                 .filter(peer -> peer.equals(node.peer(peer.serverId())))
                 .findFirst()
                 .map(own -> embedded(own.serverId()))
                 .orElse("  connect: \"" + connect + "\"\n");
+        String sections = files.stream().map(SharedFile::section).collect(Collectors.joining());
         return """
                 node:
                   id: "%s"
@@ -77,8 +88,7 @@ record ClusterPlan(String id, List<ZooKeeperPeer> peers, String connect) {
                 tls:
                   directory: tls
                   mode: require
-                zookeeper:
-                """.formatted(node.name(), id, node.host(), node.port()) + zookeeper;
+                """.formatted(node.name(), id, node.host(), node.port()) + sections + "zookeeper:\n" + zookeeper;
     }
 
     private String embedded(int serverId) {

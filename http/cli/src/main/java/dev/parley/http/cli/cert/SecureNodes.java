@@ -6,6 +6,7 @@ import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.NodeCertificates;
 import dev.parley.coordination.tls.TlsMode;
 import dev.parley.http.api.cluster.peer.InternalAnswers;
+import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.Setting;
 import dev.parley.http.node.directory.NodeIdentity;
@@ -89,7 +90,7 @@ public final class SecureNodes {
                 String made =
                         send(client, proof, "POST", url + "/v1/access/tokens", "{\"user\":\"" + ADMINISTRATOR + "\"}");
                 String token = JsonMapper.shared().readTree(made).path("token").asString("");
-                NodeIdentity.replace(access, "Authorization: Bearer " + token + "\n");
+                NodeIdentity.replace(access, AccessFile.content(token));
             }
             send(client, proof, "PUT", url + "/v1/access", "{\"mode\":\"enforce\"}");
         } catch (IOException | UncheckedIOException | JacksonException | GeneralSecurityException failure) {

@@ -2,28 +2,31 @@ package dev.parley.http.cli.cert;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.coordination.tls.CredentialFiles;
 import dev.parley.coordination.tls.NodeCertificates.Unusable;
 import dev.parley.coordination.tls.NodeTls;
 import dev.parley.coordination.tls.TlsMode;
-import dev.parley.http.cli.Main;
 import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
 import dev.parley.http.node.config.ZooKeeperSettings;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,17 +88,112 @@ final class CertificatesTest {
     }
 
     @Test
-    void aSecondClusterInAFolderGetsAWarning() throws IOException {
+    void aSecondClusterInAFolderIsRefused() {
         Path out = create("pki", "n1=10.0.0.1");
-        var errors = new StringWriter();
 
-        int exitCode = Main.commandLine()
-                .setErr(new PrintWriter(errors, true))
-                .execute("cert", "create", "--out", out.toString(), "--cluster", "shop", "s1=10.0.1.1");
+        assertTrue(refusal(out, "--cluster", "shop", "s1=10.0.1.1").contains("belongs to the cluster orders"));
+        assertTrue(Files.notExists(out.resolve("s1")));
+    }
 
-        assertEquals(0, exitCode);
-        assertTrue(errors.toString().contains("describes a new cluster"), errors::toString);
-        assertTrue(Files.readString(out.resolve("s1/node.yaml")).contains("server-id: 1"));
+    private static String refusal(Path out, String... arguments) {
+        var run = new CommandRun(
+                Map.of(),
+                Stream.concat(Stream.of("cert", "create", "--out", out.toString()), Stream.of(arguments))
+                        .toList());
+        assertEquals(1, run.exitCode());
+        return run.errors();
+    }
+
+    private static NodeConfig config(Path out, String node) {
+        return NodeConfig.from(new ConfigSources().fileOfNode(out.resolve(node).resolve("node.yaml")));
+    }
+
+    private static void assertHas(Path out, String node, String token, String key) throws IOException {
+        NodeConfig config = config(out, node);
+        assertEquals(
+                token,
+                AccessFile.content(config.initialAdminToken().orElseThrow().text()),
+                node);
+        assertEquals(
+                SealingKeys.parse(key.lines().toList()).ids(),
+                config.sealingKeys().ids(),
+                node);
+    }
+
+    @Test
+    void allNodesOfANewClusterGetOneTokenAndOneKeyEvenIfTheyAreAddedLater() throws IOException {
+        Files.createFile(Files.createDirectory(directory.resolve("pki")).resolve(".gitignore"));
+        Path out = create("pki", "n1=10.0.0.1", "n2=10.0.0.2", "n3=10.0.0.3");
+        String token = Files.readString(out.resolve("admin.access"));
+        String key = Files.readString(out.resolve("config.key"));
+
+        create("pki", "n1=10.0.0.1", "n2=10.0.0.2", "n3=10.0.0.3", "n4=10.0.0.4");
+        // The operator moves both files to a safer place.
+        Files.delete(out.resolve("admin.access"));
+        Files.delete(out.resolve("config.key"));
+        create("pki", "n5=10.0.0.5");
+
+        for (String node : List.of("n1", "n2", "n3", "n4", "n5")) {
+            assertHas(out, node, token, key);
+        }
+        assertTrue(Files.notExists(out.resolve("admin.access")) && Files.notExists(out.resolve("config.key")));
+        assertNotEquals(token, Files.readString(create("other", "n1=10.0.0.1").resolve("admin.access")));
+    }
+
+    @Test
+    void aFirstCallThatFailedHalfwayLeavesNoOpenCluster() throws IOException {
+        Path out = Files.createDirectory(directory.resolve("pki"));
+        Path obstacle = Files.createFile(out.resolve("n1"));
+        refusal(out, "n1=10.0.0.1");
+        Files.delete(obstacle);
+
+        create("pki", "n1=10.0.0.1");
+
+        assertHas(
+                out, "n1", Files.readString(out.resolve("admin.access")), Files.readString(out.resolve("config.key")));
+    }
+
+    /** @param appended to the node's configuration, as the guide of that version did for the key */
+    private Path folderOfVersion15(String appended) throws IOException {
+        Path out = create("pki", "n1=10.0.0.1");
+        for (String file : List.of("admin.access", "config.key", "n1/admin.access", "n1/config.key")) {
+            Files.delete(out.resolve(file));
+        }
+        Path yaml = out.resolve("n1/node.yaml");
+        Files.writeString(yaml, Files.readString(yaml).replaceAll("(access|config):\n.*\n", "") + appended);
+        return out;
+    }
+
+    @Test
+    void anOpenClusterOfVersion15GetsNeitherATokenNorAKey() throws IOException {
+        Path out = folderOfVersion15("");
+
+        create("pki", "n1=10.0.0.1", "n2=10.0.0.2");
+        assertTrue(Files.notExists(out.resolve("admin.access")) && Files.notExists(out.resolve("config.key")));
+        Files.copy(create("other", "n1=10.0.0.1").resolve("admin.access"), out.resolve("admin.access"));
+        create("pki", "n3=10.0.0.3");
+
+        for (String node : List.of("n1", "n2", "n3")) {
+            assertEquals(Optional.empty(), config(out, node).initialAdminToken(), node);
+            assertTrue(config(out, node).sealingKeys().ids().isEmpty(), node);
+        }
+    }
+
+    @Test
+    void aNewNodeNeedsTheKeyThatWasAddedByHandButARenewalDoesNot() throws IOException {
+        Path out = folderOfVersion15("config:\n  key-file: elsewhere/config.key\n");
+
+        create("pki", "n1=10.0.0.1");
+        assertTrue(refusal(out, "n2=10.0.0.2").contains("copy that file from a node to " + out.resolve("config.key")));
+        assertTrue(Files.notExists(out.resolve("n2")));
+
+        String key = SealingKeys.newKey(new SecureRandom());
+        Files.writeString(out.resolve("config.key"), key);
+        create("pki", "n2=10.0.0.2");
+        assertEquals(
+                SealingKeys.parse(List.of(key)).ids(),
+                config(out, "n2").sealingKeys().ids());
+        assertEquals(Optional.empty(), config(out, "n2").initialAdminToken());
     }
 
     @Test
@@ -109,11 +207,7 @@ final class CertificatesTest {
             }
         }
         for (String node : List.of("n1", "n2", "n3", "n4")) {
-            Path home = out.resolve(node);
-            String yaml = Files.readString(home.resolve("node.yaml"))
-                    .replace("secret-file: secret", "secret-file: " + home.resolve("secret"));
-            Path file = Files.writeString(directory.resolve(node + ".yaml"), yaml);
-            NodeConfig config = NodeConfig.from(new ConfigSources().file(file));
+            NodeConfig config = config(out, node);
             assertEquals(TlsMode.REQUIRE, config.tls().orElseThrow().mode());
             assertTrue(config.http().advertiseUrl().startsWith("https://"), config.toString());
             assertEquals(node.equals("n4"), config.zookeeper() instanceof ZooKeeperSettings.External);

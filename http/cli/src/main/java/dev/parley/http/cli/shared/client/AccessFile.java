@@ -31,9 +31,13 @@ public final class AccessFile {
         }
     }
 
+    public static String content(String token) {
+        return BEGINNING + token + "\n";
+    }
+
     public static void write(Path file, String token) {
         try {
-            Files.writeString(OwnerOnlyFile.create(file), BEGINNING + token + "\n");
+            Files.writeString(OwnerOnlyFile.create(file), content(token));
         } catch (IOException failure) {
             throw new CommandFailure(ExitCode.FAILED, FileFailure.sentence(failure));
         }
