@@ -1305,3 +1305,4 @@ schemas:
     permissions: The caller's permissions; absent if access control is not enforced or the caller has all permissions
   AccessMode:
     mode: off, observe or enforce
+    force: Enforce even if processes or hooks have no owner, which is otherwise refused with 409

@@ -419,4 +419,4 @@ schemas:
   AuditEntry: {"n": integer, time: time, node: text, (user): text, (address): text, (method): text, (route): text, (objects): [text], (more): boolean, (more_objects): [text], (omitted_within): [text], (possible_match): boolean, (status): integer, (revision): integer, (request_id): text, (comment): text, (outcome): text, (sentence): text, (repeats): integer, (event): text, (dropped): integer, crc: text}
   AuditPage: {entries: [AuditEntry], damaged: integer, more: boolean, next: text or null}
   Access: {mode: text, user: text, (roles): [text], (permissions): [text]}
-  AccessMode: {mode: text}
+  AccessMode: {mode: text, (force): boolean}

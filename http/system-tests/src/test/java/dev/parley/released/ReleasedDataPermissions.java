@@ -11,9 +11,10 @@ final class ReleasedDataPermissions {
 
     /** Turns enforcement on, so later requests to the cluster need a user. */
     static void assertEnforceable(ReleasedDataClient node) {
+        // The releases' data has processes and hooks without an owner.
         assertEquals(
                 204,
-                node.sendJson("PUT", "/v1/access", "{\"mode\":\"enforce\"}", as("ann"))
+                node.sendJson("PUT", "/v1/access", "{\"mode\":\"enforce\",\"force\":true}", as("ann"))
                         .status());
         assertEquals(401, node.send("GET", "/v1/config/db/port").status());
         assertEquals(

@@ -109,7 +109,7 @@ final class ReleasedDataTest {
         String[] user = ReleasedDataPermissions.as("lea");
         assertEquals(
                 204,
-                node.sendJson("PUT", "/v1/access", "{\"mode\":\"" + mode + "\"}", user)
+                node.sendJson("PUT", "/v1/access", "{\"mode\":\"" + mode + "\",\"force\":true}", user)
                         .status());
         String report = """
                 {"client":"%s","prefix":"pool/","revision":1,"status":"applied"}""".formatted(mode);

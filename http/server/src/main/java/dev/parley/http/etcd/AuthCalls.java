@@ -1,6 +1,7 @@
 package dev.parley.http.etcd;
 
 import dev.parley.http.api.access.AccessControl;
+import dev.parley.http.api.access.Ownerless;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.audit.AuditText;
 import dev.parley.http.etcd.EtcdFailure.Code;
@@ -155,6 +156,10 @@ final class AuthCalls {
             if (!root.roles().contains(Access.ROOT)) {
                 throw AuthEntries.refused("root user does not have root role");
             }
+            Ownerless.objectionToEnforcing(view, "run parley access enforce --force")
+                    .ifPresent(objection -> {
+                        throw EtcdFailure.of(Code.FAILED_PRECONDITION, objection);
+                    });
         }
         return entries.submit(new AccessCommand.SetMode(Mode.ENFORCE.ordinal()), scope);
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,11 +37,7 @@ public final class AccessCommands {
                         "Allows all requests, but records those that lack a permission. Use parley"
                                 + " access report to list them.",
                         new SetMode("observe")),
-                CommandGroup.named(
-                        "enforce",
-                        "Enforces access control, so that requests without the required permission are"
-                                + " refused. Create an administrator with parley admin first.",
-                        new SetMode("enforce")),
+                new Enforce(),
                 new Report(),
                 new Can());
     }
@@ -117,16 +114,20 @@ public final class AccessCommands {
     }
 
     @Command
-    static final class SetMode extends Asking {
+    static class SetMode extends Asking {
         private final String mode;
 
         SetMode(String mode) {
             this.mode = mode;
         }
 
+        void send(ObjectNode body) {
+            put("/v1/access", body);
+        }
+
         @Override
         public void run() {
-            put("/v1/access", Endpoint.JSON.createObjectNode().put("mode", mode));
+            send(Endpoint.JSON.createObjectNode().put("mode", mode));
             tell("mode", mode, "mode " + mode);
             if (!mode.equals("off") && !form.isJson()) {
                 for (JsonNode user : get("/v1/access/users").json().path("users")) {
@@ -135,6 +136,34 @@ public final class AccessCommands {
                                 .println("administrator: " + user.path("name").asString(""));
                     }
                 }
+            }
+        }
+    }
+
+    @Command(
+            name = "enforce",
+            description = "Enforces access control, so that requests without the required permission are"
+                    + " refused. Create an administrator with parley admin first.")
+    static final class Enforce extends SetMode {
+        @Option(
+                names = "--force",
+                description = "Enforce even if processes or hooks have no owner. They lose all permissions.")
+        boolean force;
+
+        Enforce() {
+            super("enforce");
+        }
+
+        /** Insists only after a refusal, because a node of version 1.5 does not know the field. */
+        @Override
+        void send(ObjectNode body) {
+            try {
+                super.send(body);
+            } catch (CommandFailure failure) {
+                if (!force || !failure.type().equals("access-refused")) {
+                    throw failure;
+                }
+                super.send(body.put("force", true));
             }
         }
     }

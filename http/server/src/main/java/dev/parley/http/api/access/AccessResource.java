@@ -16,6 +16,7 @@ import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
@@ -26,7 +27,6 @@ import dev.parley.store.access.Rights;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.AccessCommand;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
@@ -34,8 +34,6 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
 import dev.parley.store.view.Access.Mode;
-import dev.parley.store.view.Hooks;
-import dev.parley.store.view.Processes;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -196,14 +194,26 @@ public final class AccessResource implements Resource {
     private Answer setMode(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         return write(request, body -> {
-            String wanted = body.only(List.of("mode")).requiredText("mode");
+            String wanted = body.only(List.of("mode", "force")).requiredText("mode");
             Mode mode = Stream.of(Mode.values())
                     .filter(known -> text(known).equals(wanted))
                     .findFirst()
                     .orElseThrow(() -> Problem.field("/mode", "mode must be off, observe or enforce."));
             request.trail().describe("set the mode of access control to " + wanted);
+            if (!body.flag("force") && mode == Mode.ENFORCE) {
+                requireOwners(request);
+            }
             return new AccessCommand.SetMode(mode.ordinal());
         });
+    }
+
+    private static void requireOwners(ApiRequest request) {
+        try (OpenRead read = ReadLevel.of(request.params(List.of("timeout"))).open(request.replica())) {
+            Ownerless.objectionToEnforcing(read.view(), "add --force, or \"force\":true to the request")
+                    .ifPresent(objection -> {
+                        throw Problem.of(ProblemType.ACCESS_REFUSED, objection);
+                    });
+        }
     }
 
     private Answer report(Context ctx) {
@@ -219,24 +229,13 @@ public final class AccessResource implements Resource {
         json.endArray().name("without_user").array();
         request.replica().view().ifPresent(newest -> {
             try (StateView view = newest) {
-                withoutUser(json, view);
+                for (Ownerless item : Ownerless.in(view)) {
+                    json.object().name("kind").text(item.kind().text());
+                    json.name("name").text(item.name()).end();
+                }
             }
         });
         return Answer.json(200, json.endArray().end());
-    }
-
-    /** What can do nothing more once rights are enforced, because nobody said who made it. */
-    private static void withoutUser(JsonWriter json, StateView view) {
-        Processes.list(view, "", CountedLimit.PROCESSES.ceiling())
-                .forEach(process -> withoutUser(json, view, AccessKind.PROCESS, process.name()));
-        Hooks.all(view, view.position().revision())
-                .forEach(hook -> withoutUser(json, view, AccessKind.HOOK, hook.id()));
-    }
-
-    private static void withoutUser(JsonWriter json, StateView view, AccessKind kind, String name) {
-        if (!Access.isOwned(view, kind, name, view.position().revision())) {
-            json.object().name("kind").text(kind.text()).name("name").text(name).end();
-        }
     }
 
     private Answer forgetReport(Context ctx) {

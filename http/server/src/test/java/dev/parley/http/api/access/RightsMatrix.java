@@ -105,7 +105,8 @@ public final class RightsMatrix {
 
     /** Sets the mode that a column is about. */
     public void prepareFor(String client) {
-        done("root", "PUT /v1/access {\"mode\":\"" + (client.equals("off") ? "off" : "enforce") + "\"}");
+        String mode = client.equals("off") ? "off" : "enforce";
+        done("root", "PUT /v1/access {\"mode\":\"" + mode + "\",\"force\":true}");
     }
 
     /** Asks for something that the client gets. @param request a method, a path and perhaps a body */

@@ -83,7 +83,7 @@ final class RightsMatrixTest {
             Map.entry("POST /v1/config-rollouts", "{'changes':[{'path':'app/2','value':2}]," + STAGES + "}"),
             Map.entry("POST /v1/processes:batch", "{'items':[{'name':'app-b'," + PROCESS + "}]}"),
             Map.entry("POST /v1/singletons", "{'name':'app-s','wait_for':'registered'," + PROCESS + "}"),
-            Map.entry("PUT /v1/access", "{'mode':'enforce'}"),
+            Map.entry("PUT /v1/access", "{'mode':'enforce','force':true}"),
             Map.entry("POST /v1/access/tokens", "{'user':'somebody'}"));
 
     /** What the application has that no revision records. */
