@@ -236,14 +236,10 @@ public final class CommandTree {
             return usage(new UnmatchedArgumentException(command.commandLine(), unknown), false);
         }
         List<String> words = parsed.originalArgs();
-        try {
-            ProgramArguments.warnings(last).forEach(warning -> terminal.err().println("parley: " + warning));
-        } catch (ParameterException takenFromProgram) {
-            return usage(takenFromProgram, OutputForm.isJson(words));
-        }
-        Optional<ParameterException> falseHelp = FalseHelpFlag.find(root, words);
-        if (falseHelp.isPresent()) {
-            return usage(falseHelp.get(), OutputForm.isJson(words));
+        Optional<ParameterException> misread =
+                ProgramArguments.findTaken(last).or(() -> FalseHelpFlag.find(root, words));
+        if (misread.isPresent()) {
+            return usage(misread.get(), OutputForm.isJson(words));
         }
         if (last.hasMatchedOption(CommandHelp.ALL)) {
             command.commandLine().usage(terminal.rawOut());
@@ -284,7 +280,9 @@ public final class CommandTree {
 
     /** picocli reads {@code -host} as {@code -h -o st}, and would blame the output format. */
     private int unparsed(ParameterException wrong, List<String> words) {
-        return usage(FalseHelpFlag.find(root, words).orElse(wrong), OutputForm.isJson(words));
+        Optional<ParameterException> misread =
+                ProgramArguments.findTaken(wrong).or(() -> FalseHelpFlag.find(root, words));
+        return usage(misread.orElse(wrong), OutputForm.isJson(words));
     }
 
     private int usage(ParameterException wrong, boolean isJson) {

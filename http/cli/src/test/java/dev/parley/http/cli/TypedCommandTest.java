@@ -271,15 +271,7 @@ final class TypedCommandTest {
     }
 
     @Test
-    void everyWordThatIsTakenFromAProgramGetsAWarning() {
-        assertEquals(
-                1, run("lock", "--ttl", "1m", "a", "sh", "--limit", "9", "--", "-c", "exit $#", "sh", "x"), said());
-        assertEquals(
-                List.of("parley: --limit", "parley: --"),
-                said().lines()
-                        .map(line -> line.replaceFirst(" is read by parley lock .*", ""))
-                        .toList());
-
+    void everyWordAfterTheSeparatorReachesTheProgram() {
         assertEquals(3, run("lock", "b", "--ttl", "1m", "--", "sh", "-c", "exit $#", "sh", "--limit", "9", "--"));
         assertEquals("", said());
     }
@@ -297,7 +289,8 @@ final class TypedCommandTest {
         """)
     void aHelpFlagAfterTheProgramsNameIsNoSuccess(String line, int exitCode) {
         assertEquals(exitCode, run(line.split(" ")), said());
-        assertEquals(exitCode == ExitCode.USAGE, said().contains("not run, because -h/--help is read by"), said());
+        assertEquals(
+                exitCode == ExitCode.USAGE, said().contains("not run, because -h/--help follows its name"), said());
         assertEquals(exitCode == ExitCode.OK, out.size() > 0);
     }
 

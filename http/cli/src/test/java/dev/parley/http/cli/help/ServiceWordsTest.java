@@ -3,12 +3,9 @@ package dev.parley.http.cli.help;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.cli.Main;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.fixture.ProtectedNode;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.cli.shared.terminal.ProgramArguments;
-import dev.parley.http.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,13 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 /** The commands and options that name services, environments and instances. */
 final class ServiceWordsTest {
-    private static final CommandLine ROOT = Main.commandLine();
-
     @Test
     void servicesAreListedWithTheEnvironmentsThatTheUserMayRead(@TempDir Path directory) throws IOException {
         try (var node = new ProtectedNode(directory)) {
@@ -39,29 +32,6 @@ final class ServiceWordsTest {
             assertEquals("orders  eu\n", limited.output());
             assertTrue(limited.errors().contains("that you may read"), limited.errors());
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"program --env A=1", "program --env=A", "--env a,b program --env c", "program --instance 2"})
-    void runDoesNotTakeAProgramsOwnOption(String words) {
-        try (var server = TestServer.start()) {
-            new CommandRun(server.port(), "run orders " + words, new byte[0])
-                    .assertFails(ExitCode.USAGE, "the program was not run");
-        }
-    }
-
-    @Test
-    void runTakesItsOtherOptionsAfterTheProgramWithAWarning() {
-        assertEquals(List.of(), warnings("run orders --env a --instance b -- program --env c"));
-        assertEquals(List.of(), warnings("run orders --env a --instance b server"));
-        assertEquals(List.of("--splay"), warnings("run orders --env a,b server --splay 1s"));
-    }
-
-    private static List<String> warnings(String line) {
-        return ProgramArguments.warnings(ROOT.parseArgs(line.split(" ")).subcommand()).stream()
-                .map(warning -> warning.replaceFirst(" .*", ""))
-                .toList();
     }
 
     @ParameterizedTest

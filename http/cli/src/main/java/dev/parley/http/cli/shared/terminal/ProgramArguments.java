@@ -1,17 +1,20 @@
 package dev.parley.http.cli.shared.terminal;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * Finds the words that a command takes away from the program that it runs. In {@code parley lock a ./purge --limit 100}, the option belongs
- * to {@code parley}. Scripts may rely on that, so it gets a warning instead of a new meaning. A help flag is refused,
- * because the command would report success without having run the program. So are {@code --env} and {@code --instance}, which many
- * programs have too, and which no script can rely on in that position.
+ * Refuses the words that a command would take away from the program that it runs. In {@code parley lock a ./purge --limit 100}, the option
+ * may be meant for either of them, and a wrong guess can purge everything.
  */
 public final class ProgramArguments {
     /** The label of a parameter that consists of a program and its arguments. */
@@ -19,37 +22,61 @@ public final class ProgramArguments {
 
     private ProgramArguments() {}
 
-    /** @throws ParameterException if a refused option follows the program's name */
-    public static List<String> warnings(ParseResult command) {
-        List<String> program = List.of();
-        List<String> taken = new ArrayList<>();
-        for (ArgSpec argument : command.matchedArgs()) {
-            if (argument instanceof OptionSpec option) {
-                if (!program.isEmpty()) {
-                    taken.add(takenName(command, option));
-                }
-            } else if (argument.paramLabel().equals(LABEL)) {
-                program = argument.originalStringValues();
-            }
-        }
-        List<String> words = command.originalArgs();
-        if (words.contains("--") && words.size() - words.indexOf("--") - 1 < program.size()) {
-            taken.add("--");
-        }
-        return taken.stream().distinct().map(word -> sentence(command, word)).toList();
+    /** Returns the error for the first option or {@code --} that the command has read after the program's name. */
+    public static Optional<ParameterException> findTaken(ParseResult parsed) {
+        CommandSpec command = parsed.commandSpec();
+        List<String> words = parsed.originalArgs();
+        boolean isSeparatorLate = words.contains("--")
+                && words.size() - words.indexOf("--") - 1 < program(command).size();
+        return parsed.matchedArgs().stream()
+                .dropWhile(argument -> !isProgram(argument))
+                .filter(ArgSpec::isOption)
+                .findFirst()
+                .map(option -> name((OptionSpec) option))
+                .or(() -> isSeparatorLate ? Optional.of("--") : Optional.empty())
+                .map(word -> refusal(command, word));
     }
 
-    private static String takenName(ParseResult command, OptionSpec option) {
-        String name = String.join("/", option.names());
-        if (option.usageHelp() || name.equals("--env") || name.equals("--instance")) {
-            throw new ParameterException(
-                    command.commandSpec().commandLine(), "the program was not run, because " + sentence(command, name));
+    /** An option after the program's name may fail to parse because it is the program's, so its position is the error to report. */
+    public static Optional<ParameterException> findTaken(ParameterException unparsed) {
+        CommandSpec command = unparsed.getCommandLine().getCommandSpec();
+        if (program(command).isEmpty() || unparsed instanceof UnmatchedArgumentException) {
+            return Optional.empty();
         }
-        return name;
+        return Optional.of(
+                refusal(command, culprit(unparsed) instanceof OptionSpec option ? name(option) : "an option"));
     }
 
-    private static String sentence(ParseResult command, String word) {
-        return word + " is read by " + command.commandSpec().qualifiedName()
-                + " and does not reach the program; put -- before the program's name to pass it on";
+    private static @Nullable ArgSpec culprit(ParameterException unparsed) {
+        return switch (unparsed) {
+            case MissingParameterException missing ->
+                missing.getMissing().stream().findFirst().orElse(null);
+            case OverwrittenOptionException repeated -> repeated.getOverwritten();
+            default -> unparsed.getArgSpec();
+        };
+    }
+
+    /** The words of the program that have been parsed so far. */
+    private static List<String> program(CommandSpec command) {
+        return command.positionalParameters().stream()
+                .filter(ProgramArguments::isProgram)
+                .flatMap(argument -> argument.originalStringValues().stream())
+                .toList();
+    }
+
+    private static boolean isProgram(ArgSpec argument) {
+        return argument.isPositional() && argument.paramLabel().equals(LABEL);
+    }
+
+    private static String name(OptionSpec option) {
+        return String.join("/", option.names());
+    }
+
+    private static ParameterException refusal(CommandSpec command, String word) {
+        return new ParameterException(
+                command.commandLine(),
+                "the program was not run, because " + word
+                        + " follows its name, and may be meant for the program or for " + command.qualifiedName()
+                        + "; put Parley's options first, and -- before the program's name");
     }
 }
