@@ -32,6 +32,7 @@ final class ConfigFeed implements InstanceSource<ProgramConfig> {
     private final ConfigNodes nodes;
     private final RunOptions options;
     private final Function<String, ProgramConfig> parser;
+    private final SecretFileCleanup cleanup;
     private final Consumer<String> log;
     private final HeapTrimmer heap = new HeapTrimmer();
 
@@ -40,10 +41,16 @@ final class ConfigFeed implements InstanceSource<ProgramConfig> {
     private boolean isRefused;
 
     /** @param parser throws {@link CommandFailure} for an answer that is not a node's */
-    ConfigFeed(ConfigNodes nodes, RunOptions options, Function<String, ProgramConfig> parser, Consumer<String> log) {
+    ConfigFeed(
+            ConfigNodes nodes,
+            RunOptions options,
+            Function<String, ProgramConfig> parser,
+            SecretFileCleanup cleanup,
+            Consumer<String> log) {
         this.nodes = nodes;
         this.options = options;
         this.parser = parser;
+        this.cleanup = cleanup;
         this.log = log;
     }
 
@@ -58,7 +65,7 @@ final class ConfigFeed implements InstanceSource<ProgramConfig> {
             return PollReply.<ProgramConfig>legacy("", Set.of()).with(readStable(timeout));
         }
         NodeAnswer answer = nodes.send(
-                request.to(stablePath() + "&client=" + Percent.encode(options.client())),
+                request.to(stablePath("open") + "&client=" + Percent.encode(options.client())),
                 RequestTimeouts.onePass(timeout).holding(request.hold()),
                 request::forRetry);
         PollReply<ProgramConfig> reply = PollReply.<ProgramConfig>of(answer.headers())
@@ -69,7 +76,7 @@ final class ConfigFeed implements InstanceSource<ProgramConfig> {
         }
         ProgramConfig config = parser.apply(answer.text());
         // The stable configuration is read now, so that it can be restored even if no node is reachable by then.
-        return reply.with(reply.isStable() ? config : config.inRollout(readStable()));
+        return reply.with(reply.isStable() ? compared(config, timeout) : config.inRollout(readStable()));
     }
 
     @Override
@@ -78,13 +85,30 @@ final class ConfigFeed implements InstanceSource<ProgramConfig> {
     }
 
     private ProgramConfig readStable(Duration timeout) {
-        return parser.apply(nodes.send(ClientRequest.get(stablePath()), timeout).text());
+        return compared(read("open", timeout), timeout);
+    }
+
+    /** Lets the cleanup find out whether the file of a stable configuration holds a secret. */
+    private ProgramConfig compared(ProgramConfig opened, Duration timeout) {
+        if (options.deletesSecretFile()) {
+            try {
+                cleanup.compare(opened, read("sealed", timeout));
+            } catch (CommandFailure unknown) {
+                // The configuration is usable regardless, and its file counts as holding a secret.
+            }
+        }
+        return opened;
+    }
+
+    private ProgramConfig read(String secrets, Duration timeout) {
+        return parser.apply(
+                nodes.send(ClientRequest.get(stablePath(secrets)), timeout).text());
     }
 
     /** A client without a name is in no roll-out. */
-    private String stablePath() {
-        return "/v1/config-apps/" + Percent.encodeName(options.application()) + "?as=layers&secrets=open&profiles="
-                + Percent.encode(String.join(",", options.profiles()));
+    private String stablePath(String secrets) {
+        return "/v1/config-apps/" + Percent.encodeName(options.application()) + "?as=layers&secrets=" + secrets
+                + "&profiles=" + Percent.encode(String.join(",", options.profiles()));
     }
 
     @Override

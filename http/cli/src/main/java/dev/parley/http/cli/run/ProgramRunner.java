@@ -36,6 +36,7 @@ final class ProgramRunner implements AutoCloseable {
     private final RunOptions options;
     private final Map<String, String> environment;
     private final Wakeups wakeups;
+    private final SecretFileCleanup cleanup;
     private final Consumer<String> log;
 
     /** The exit codes of a program that a signal ended which was passed on during this step. */
@@ -56,10 +57,16 @@ final class ProgramRunner implements AutoCloseable {
     private Duration readyDuration = Duration.ZERO;
 
     /** @param environment see {@link ProgramEnvironment} */
-    ProgramRunner(RunOptions options, Map<String, String> environment, Wakeups wakeups, Consumer<String> log) {
+    ProgramRunner(
+            RunOptions options,
+            Map<String, String> environment,
+            Wakeups wakeups,
+            SecretFileCleanup cleanup,
+            Consumer<String> log) {
         this.options = options;
         this.environment = environment;
         this.wakeups = wakeups;
+        this.cleanup = cleanup;
         this.log = log;
     }
 
@@ -179,9 +186,9 @@ final class ProgramRunner implements AutoCloseable {
     private StepResult install(ProgramConfig config) {
         try {
             if (options.file().isPresent()) {
-                AtomicFiles.replace(
-                        AtomicFiles.followLinks(options.file().get()),
-                        config.input().file());
+                Path file = AtomicFiles.followLinks(options.file().get());
+                AtomicFiles.replace(file, config.input().file());
+                cleanup.fileWritten(file, config);
             }
             return StepResult.SUCCEEDED;
         } catch (IOException failure) {
@@ -337,6 +344,9 @@ final class ProgramRunner implements AutoCloseable {
     @Override
     public void close() {
         finish();
+        if (options.deletesSecretFile()) {
+            cleanup.run(log);
+        }
     }
 
     private static Duration randomUpTo(Duration limit) {

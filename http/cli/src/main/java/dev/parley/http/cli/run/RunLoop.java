@@ -55,9 +55,10 @@ final class RunLoop implements AutoCloseable {
         this.log = log;
         Map<String, String> environment = ProgramEnvironment.of(inherited, options);
         var parser = new ProgramConfigParser(options, environment.keySet(), ChildProcess.environmentCharset());
-        runner = new ProgramRunner(options, environment, wakeups, log);
+        var cleanup = new SecretFileCleanup();
+        runner = new ProgramRunner(options, environment, wakeups, cleanup, log);
         limiter = options.maxRestarting().map(limit -> new RestartLimiter(options, limit, nodes, wakeups, log));
-        feed = new ConfigFeed(nodes, options, parser::parse, log);
+        feed = new ConfigFeed(nodes, options, parser::parse, cleanup, log);
         cache = options.cache().map(directory -> ConfigCacheFile.in(directory, options, log));
         Optional<ProgramConfig> cached = cache.flatMap(file -> file.load(parser::parse));
         hasCachedConfig = cached.isPresent();

@@ -34,6 +34,11 @@ record RunOptions(
         boolean once,
         boolean isOneOff) {
 
+    /** With {@code --once} or {@code --reload}, the file's reader may be another process, which outlives {@code run}. */
+    boolean deletesSecretFile() {
+        return file.isPresent() && !once && reload.isEmpty();
+    }
+
     UpdateMode mode() {
         if (reload.isEmpty() && signal.isEmpty()) {
             return UpdateMode.RESTART;

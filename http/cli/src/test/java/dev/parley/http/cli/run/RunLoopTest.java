@@ -28,6 +28,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -525,6 +527,93 @@ final class RunLoopTest {
         assertEquals(128 + 9, run.awaitExit());
         assertTrue(run.log.toString().contains("is sent SIGKILL"), run.log.toString());
         assertTrue(server.get("/v1/config-acks?client=k").json().path("items").isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            s1 | app.env  | --settle 0s   | password     | false
+            s2 | app.json | --signal HUP  | password     | false
+            s3 | app.conf | --settle 0s   | nginx/secret | false
+            s4 | app.conf | --settle 0s   | password     | true
+            s5 | app.env  | --once        | password     | true
+            s6 | app.env  | --reload true | password     | true
+            s7 | app.env  | --settle 0s   |              | true
+            """)
+    void aFileIsDeletedAtTheEndOnlyIfItHoldsASecret(
+            String service, String name, String options, String secretEntry, boolean stays) {
+        set(service + "/prod/nginx/gzip", "true");
+        if (secretEntry != null) {
+            set(service + "/prod/" + secretEntry, sealed(service));
+        }
+        Path file = directory.resolve(name);
+        String[] words = Stream.concat(Stream.of("--file", file.toString()), Stream.of(options.split(" ")))
+                .toArray(String[]::new);
+
+        assertEquals(
+                0, run(node(), "grep -qi gzip \"$PARLEY_FILE\"", service, words).awaitExit());
+
+        assertEquals(stays, Files.exists(file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"change", "rollout"})
+    void aSecretThatArrivesLaterIsDeletedBehindItsLinkWhenRunIsStopped(String way) throws Exception {
+        String service = "late-" + way;
+        set(service + "/prod/port", "1");
+        Path link = Files.createSymbolicLink(directory.resolve("link.env"), Path.of("real"));
+        String[] options = {
+            "--instance", service + ",zone=a", "--file", link.toString(), "--splay", "0s", "--settle", "0s"
+        };
+        TestRun run = run(node(), "exec sleep 600", service, options);
+        awaitReport(service, service + "/prod/", "applied", 0);
+        if (way.equals("change")) {
+            set(service + "/prod/password", sealed(service));
+        } else {
+            beginRollout(service + "/prod/password", sealed(service));
+        }
+        await(() -> lines("real"), lines -> lines.contains("PASSWORD='hunter2'"));
+
+        run.close();
+
+        assertFalse(Files.exists(directory.resolve("real")));
+        assertTrue(Files.isSymbolicLink(link));
+    }
+
+    @Test
+    void aSecretFromTheCacheIsDeletedAfterACrashDuringAnOutage() throws Exception {
+        set("cached/prod/password", sealed("cached"));
+        String cache = fillCache("cached");
+        Path file = directory.resolve("app.env");
+        String unavailable = "127.0.0.1:" + proxy(0, 503).getAddress().getPort();
+        String script = "grep -q hunter2 \"$PARLEY_FILE\" && exit 3";
+
+        assertEquals(
+                3,
+                run(unavailable, script, "cached", "--cache", cache, "--file", file.toString())
+                        .awaitExit());
+
+        assertFalse(Files.exists(file));
+    }
+
+    @Test
+    void theFileOfASuccessorStays() throws Exception {
+        set("successor/prod/password", sealed("successor"));
+        String file = directory.resolve("app.env").toString();
+        TestRun first =
+                run(node(), "exec sleep 600", "successor", "--instance", "old", "--file", file, "--settle", "0s");
+        awaitReport("old", "successor/prod/", "applied", 0);
+        TestRun second =
+                run(node(), "exec sleep 600", "successor", "--instance", "new", "--file", file, "--settle", "0s");
+        awaitReport("new", "successor/prod/", "applied", 0);
+
+        first.close();
+        assertEquals(List.of("PASSWORD='hunter2'"), lines("app.env"));
+        second.close();
+        assertEquals(List.of(), lines("app.env"));
+    }
+
+    private static String sealed(String service) {
+        return '"' + TestServer.KEYS.seal(service + "/prod/", "hunter2", new SecureRandom()) + '"';
     }
 
     /** Runs a short job with a pool of 20. */
