@@ -1,20 +1,15 @@
 package dev.parley.http.cli.backup;
 
-import dev.parley.coordination.secret.StoredCredential;
-import dev.parley.coordination.secret.StoredSecret;
 import dev.parley.http.cli.doctor.Diagnosis;
 import dev.parley.http.cli.doctor.SecretsCheck;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.store.backup.OfflineTables;
-import dev.parley.store.data.KeyRange;
-import dev.parley.store.storage.StateView;
+import dev.parley.http.node.directory.NeededKeys;
+import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.storage.StoreFailure;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -40,15 +35,12 @@ public final class SecretKeyWarnings {
 
     /** The warnings for a data directory that was just restored. */
     public static List<String> ofDirectory(Path data) {
-        Set<String> keys = new TreeSet<>();
-        try (var tables = OfflineTables.open(data.resolve("tables"));
-                StateView view = tables.view()) {
-            StoredSecret.forEach(view, KeyRange.ALL, secret -> keys.addAll(secret.keyIds()));
-            StoredCredential.all(view).forEach(credential -> credential.keyId().ifPresent(keys::add));
-        } catch (StoreFailure unreadable) {
+        try {
+            return needing(
+                    NeededKeys.in(data), "before you start a node, make sure that its key file contains that key");
+        } catch (StoreFailure | StartFailure unreadable) {
             return List.of("the restored secrets could not be checked: " + unreadable.getMessage());
         }
-        return needing(keys, "before you start a node, make sure that its key file contains that key");
     }
 
     private static List<String> needing(Collection<String> keys, String advice) {

@@ -96,6 +96,7 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
         if (voters.filter(count -> count != 3 && count != 5).isPresent()) {
             throw usageError("--voters must be 3 or 5, but was " + voters.get());
         }
+        MissingKeyCheck.run(data, ClusterLayout.nodeDirectories(data, nodes));
         var layout =
                 ClusterLayout.in(data, nodes, firstPort(), voters.orElse(nodes)).onFreePorts();
         Path secret = layout.secretFile(new SecureRandom());

@@ -28,6 +28,9 @@ import java.util.stream.IntStream;
  * @param zookeeper the ports of each ZooKeeper server
  */
 public record ClusterLayout(Path data, int nodes, int port, List<Ports> zookeeper) {
+    static final String KEY_FILE = "config.key";
+
+    private static final String NAME_PREFIX = "n";
     private static final String HOST = FreePorts.HOST;
 
     /**
@@ -88,15 +91,21 @@ public record ClusterLayout(Path data, int nodes, int port, List<Ports> zookeepe
 
     /** The file with the sealing key of the nodes that keep their data in a directory. The first start creates it. */
     public static Path sealingKeyFile(Path data, RandomGenerator random) {
-        Path file = data.resolve("config.key");
+        Path file = data.resolve(KEY_FILE);
         if (!Files.exists(file)) {
             NodeIdentity.replace(file, SealingKeys.newKey(random) + "\n");
         }
         return file;
     }
 
+    static List<Path> nodeDirectories(Path data, int nodes) {
+        return IntStream.rangeClosed(1, nodes)
+                .mapToObj(number -> data.resolve(NAME_PREFIX + number))
+                .toList();
+    }
+
     public String name(int number) {
-        return "n" + number;
+        return NAME_PREFIX + number;
     }
 
     private int httpPort(int number) {

@@ -114,6 +114,7 @@ public final class DevCommand implements Runnable {
         }
         try {
             Path data = dataDirectory();
+            MissingKeyCheck.run(data, List.of(data));
             DurableDirectories.create(data);
             return Optional.of(ClusterLayout.sealingKeyFile(data, new SecureRandom()));
         } catch (IOException | UncheckedIOException unusable) {
