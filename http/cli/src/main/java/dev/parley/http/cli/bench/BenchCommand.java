@@ -8,6 +8,7 @@ import dev.parley.http.cli.bench.load.BenchPlan.Protocol;
 import dev.parley.http.cli.bench.load.BenchPlan.Workload;
 import dev.parley.http.cli.bench.load.BenchReport;
 import dev.parley.http.cli.bench.load.ChatBench;
+import dev.parley.http.cli.bench.load.ForeignKeys;
 import dev.parley.http.cli.bench.load.WatchBench;
 import dev.parley.http.cli.bench.load.WatchRun;
 import dev.parley.http.cli.shared.client.DefaultTls;
@@ -19,6 +20,7 @@ import dev.parley.http.cli.shared.output.ProgressLine;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.node.config.Units;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -57,7 +59,8 @@ public final class BenchCommand extends PrintingCommand {
                     + " watch-idle holds watches open on keys that never change. chat measures message"
                     + " latency in one room. fleet measures how long a configuration change takes to"
                     + " reach all --clients. kubernetes simulates the gRPC calls of an API server on"
-                    + " 10000 pods, unless --keys is given, and compacts the history of the whole store.")
+                    + " 10000 pods, unless --keys is given. It compacts the history of the whole store, and"
+                    + " therefore refuses a store that has keys other than those of benchmarks.")
     private String workload = "put";
 
     @Option(
@@ -167,6 +170,9 @@ public final class BenchCommand extends PrintingCommand {
             return;
         }
         BenchPlan plan = plan();
+        if (plan.workload() == Workload.KUBERNETES) {
+            plan.targets().forEach(BenchCommand::requireNoForeignKeys);
+        }
         if (plan.workload().reads() && !noFill) {
             var fill = run(
                     "writing " + plan.keys() + " keys",
@@ -186,6 +192,19 @@ public final class BenchCommand extends PrintingCommand {
         }
         if (plan.workload() == Workload.KUBERNETES && !report.failures().isEmpty()) {
             throw new CommandFailure(ExitCode.FAILED, "some calls or watches failed: " + report.failures());
+        }
+    }
+
+    private static void requireNoForeignKeys(InetSocketAddress target) {
+        try {
+            ForeignKeys.first(target).ifPresent(key -> {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "the workload was not run, because it would compact the history of other keys, such as " + key
+                                + "; use an empty store, such as that of parley dev with a new --data");
+            });
+        } catch (IOException broken) {
+            throw new CommandFailure(ExitCode.UNAVAILABLE, "the workload cannot run: " + broken.getMessage());
         }
     }
 

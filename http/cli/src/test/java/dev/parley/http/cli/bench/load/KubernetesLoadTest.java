@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.cli.bench.load.BenchPlan.Protocol;
 import dev.parley.http.cli.bench.load.BenchPlan.Workload;
+import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.server.TestServer;
 import java.net.InetAddress;
@@ -49,6 +50,10 @@ final class KubernetesLoadTest {
 
             BenchReport onExistingObjects = run(server, Duration.ofMillis(20));
             assertEquals(Map.of(), onExistingObjects.failures());
+
+            String again = "bench --workload kubernetes --keys 10 --clients 2 --warmup 0s --duration 1s";
+            var command = new CommandRun(server.port(), again, new byte[0]);
+            assertTrue(command.output().contains("kubernetes"), "its own keys do not keep the workload from running");
         }
     }
 }
