@@ -56,18 +56,17 @@ public record Evidence(String lack, Predicate<Operation> isJudged, int minimum) 
     }
 
     /**
-     * Returns the model's verdict, or {@code unknown} in place of a {@code valid} that rests on nothing. A history without operations stays
-     * valid, as its format promises.
+     * Returns the model's verdict, or {@code unknown} in place of a {@code valid} that rests on nothing.
      *
      * @param verdict of the checker that {@link Checkers#named} returns
      */
     public static Verdict require(String model, History history, Verdict verdict) {
-        if (verdict.answer() != Validity.VALID
-                || verdict.hasEvidence()
-                || Operations.pairLeniently(history).isEmpty()) {
+        if (verdict.answer() != Validity.VALID || verdict.hasEvidence()) {
             return verdict;
         }
-        String reason = Checkers.entry(model).evidence().lack() + ", so the history proves nothing.";
+        String reason = Operations.pairLeniently(history).isEmpty()
+                ? "The history has no operations, so it proves nothing."
+                : Checkers.entry(model).evidence().lack() + ", so the history proves nothing.";
         return verdict.and(Verdict.unknown(new Finding("no-evidence", "", reason)));
     }
 

@@ -263,7 +263,7 @@ final class CheckCommand implements Callable<Integer> {
     private Validity conclusion(int cases, long different, long skipped) {
         out().println(cases + " cases, " + (cases - skipped - different) + " as expected, " + different + " different, "
                 + skipped + " without a check");
-        return different > 0 ? Validity.INVALID : cases > 0 && skipped == cases ? Validity.UNKNOWN : Validity.VALID;
+        return different > 0 ? Validity.INVALID : skipped == cases ? Validity.UNKNOWN : Validity.VALID;
     }
 
     private Json parse(Path file) {

@@ -21,8 +21,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
- * Reads histories in JSON lines: one event a line, in the order of real time. Blank lines and unknown fields are
- * ignored.
+ * Reads histories in JSON lines: one event a line, in the order of real time. Blank lines are ignored.
  */
 public final class HistoryReader {
     private static final int QUOTED_MAX = 60;
@@ -32,13 +31,16 @@ public final class HistoryReader {
     /**
      * Reads a file, which is decompressed when its name ends in {@code .gz}.
      *
-     * @throws MalformedHistoryException when the file cannot be read, or a line is not an event
+     * @throws MalformedHistoryException when the file cannot be read, a line is not an event, or an event lacks a {@linkplain
+     *     RequiredFields required field}
      */
     public static History read(Path file) {
         try (InputStream raw = Files.newInputStream(file);
                 InputStream in = file.toString().endsWith(".gz") ? new GZIPInputStream(raw) : raw;
                 Reader reader = InputText.open(in)) {
-            return read(file.toString(), reader);
+            History history = read(file.toString(), reader);
+            RequiredFields.check(history);
+            return history;
         } catch (InputText.Undecodable undecodable) {
             throw new MalformedHistoryException(file + ": " + undecodable.getMessage());
         } catch (NoSuchFileException missing) {

@@ -88,6 +88,12 @@ final class EvidenceTest {
         return Checkers.all().keySet();
     }
 
+    @ParameterizedTest
+    @MethodSource("models")
+    void noModelCallsAnEmptyHistoryValid(String model) {
+        assertEquals(Validity.UNKNOWN, check(model).answer());
+    }
+
     /** The model {@code stats} judges any operation that succeeds. */
     @ParameterizedTest
     @MethodSource("models")

@@ -67,7 +67,18 @@ class CheckCommandTest {
     void whatTheWatchWorkloadRecordedIsReadAsAHistory(@TempDir Path directory) throws IOException {
         Path history = directory.resolve("history.jsonl");
         Files.writeString(history, "");
-        assertEquals(0, run("check", "--model", "watch", history.toString()), err::toString);
+        assertEquals(2, run("check", "--model", "watch", history.toString()), err::toString);
+    }
+
+    @Test
+    void aFileWithoutOperationsOrCasesIsUnknown(@TempDir Path directory) throws IOException {
+        Path history = Files.writeString(
+                directory.resolve("h.jsonl"), "{\"process\":\"nemesis\",\"type\":\"info\",\"f\":\"kill\"}\n");
+        assertEquals(2, run("check", "--model", "register", history.toString()), err::toString);
+        assertTrue(out.toString().contains("The history has no operations"), out::toString);
+
+        Path cases = Files.writeString(directory.resolve("cases.json"), "{\"cases\":[]}");
+        assertEquals(2, run("check", "--model", "small", cases.toString()), err::toString);
     }
 
     @Test
