@@ -200,8 +200,9 @@ final class ContinuousBackupTest {
 
         assertFalse(followerOutput().contains("gap"), this::followerOutput);
         assertTrue(pieces("full-").size() >= 2, this::followerOutput);
-        assertTrue(lastRevision("restored", restore(0)) >= lastRevision("full backup of", followerOutput()));
-        String exact = run(0, "restore", path("backup"), "--data", path("exact"), "--to-revision=" + revision);
+        assertTrue(lastRevision("restored", restore(0, "--copy")) >= lastRevision("full backup of", followerOutput()));
+        String exact =
+                run(0, "restore", path("backup"), "--data", path("exact"), "--copy", "--to-revision=" + revision);
         assertEquals(revision, lastRevision("restored", exact));
     }
 

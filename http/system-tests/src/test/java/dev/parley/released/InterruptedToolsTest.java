@@ -129,7 +129,7 @@ final class InterruptedToolsTest {
     }
 
     private static OfflineMaintenance.Target target(Path data) {
-        return new OfflineMaintenance.Target(data, Optional.empty(), FLOOR, false);
+        return new OfflineMaintenance.Target(data, Optional.of("restored"), FLOOR, false);
     }
 
     private Path data() {

@@ -107,6 +107,11 @@ public record Restore(UUID store, UUID log, RevisionFloor floor, boolean isCopy)
         DurableDirectories.rename(from, to);
     }
 
+    /** What {@link #write} will report about the extracted tables, without their chat. */
+    public Summary summary(Path extracted) {
+        return OfflineTables.read(extracted, state -> summary(state, 0));
+    }
+
     private Summary summary(MapView state, long chatMessages) {
         long revision = ClusterState.revision(state);
         return new Summary(

@@ -34,7 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Command(
         name = "restore",
         description = "Restores a backup into the data directory of a new cluster's first node. The backup is"
-                + " verified before anything is written.")
+                + " verified before anything is written. A backup with hooks, processes or tokens requires"
+                + " --cluster.id or --copy.")
 public final class RestoreCommand extends PrintingCommand {
     /** The next steps after a restore or a recovery. Neither command reads the configuration of the nodes. */
     static final String START_ORDER = "start this node first, and then the other nodes with empty data directories;"

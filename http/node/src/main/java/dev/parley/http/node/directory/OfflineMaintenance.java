@@ -51,7 +51,12 @@ public final class OfflineMaintenance {
      * @param cluster the new cluster's id; if empty, the id is derived from the old one
      * @param isCopy whether the new cluster must call no hook and start no process
      */
-    public record Target(Path data, Optional<String> cluster, RevisionFloor floor, boolean isCopy) {}
+    public record Target(Path data, Optional<String> cluster, RevisionFloor floor, boolean isCopy) {
+        /** Whether the operator has said if the new cluster replaces the old one or runs beside it. */
+        boolean hasChoice() {
+            return isCopy || cluster.isPresent();
+        }
+    }
 
     public record Restored(String cluster, Archive.Contents contents, Restore.Summary summary) {
         /** A token's hash includes the cluster's id, so a cluster with another id refuses the tokens of the backup. */
@@ -80,6 +85,7 @@ public final class OfflineMaintenance {
         var contents = verified(archive);
         var restore = new Restore(ambient.ids().get(), ambient.ids().get(), target.floor(), target.isCopy());
         var name = target.cluster().orElseGet(() -> anotherThan(contents.cluster()));
+        boolean existed = Files.exists(data);
         try (NodeDirectory directory = NodeDirectory.open(data, Set.of(OfflineTool.RESTORE))) {
             // Another process may have used the directory while the archive was being verified.
             requireUnused(data);
@@ -90,9 +96,17 @@ public final class OfflineMaintenance {
             var backup = new NodeIdentity.RestoredBackup(contents.cluster(), contents.takenAtMillis());
             directory.identity().rememberRestoredBackup(target.isCopy() ? Optional.empty() : Optional.of(backup));
             new UnfoundedLog(restore.log(), false).writeTo(directory.identity());
-            Restore.Summary summary = restore.write(archive, directory.tables(), chatIn(data), replay);
+            Restore.Summary summary =
+                    restore.write(archive, directory.tables(), chatIn(data), replay.andThen(tables -> {
+                        if (!target.hasChoice()) {
+                            RestoreChoice.requireNoneNeeded(restore.summary(tables), contents.cluster());
+                        }
+                    }));
             OfflineTool.RESTORE.finish(directory);
             return new Restored(name, contents, summary);
+        } catch (RestoreChoice.Missing refusal) {
+            RestoreChoice.undo(data, existed);
+            throw new StartFailure(String.valueOf(refusal.getMessage()), refusal);
         } catch (IOException | UncheckedIOException | StoreFailure failure) {
             throw OfflineTool.RESTORE.failure(data, failure);
         }

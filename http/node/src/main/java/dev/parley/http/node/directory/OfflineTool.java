@@ -49,6 +49,18 @@ enum OfflineTool {
         DurableDirectories.forceNameOf(marker(directory.path()));
     }
 
+    /** Empties the identity of a directory that has no other data. The marker goes last, so an interruption leaves it unfinished. */
+    void abandon(NodeDirectory directory) throws IOException {
+        Path marker = marker(directory.path());
+        try (Stream<Path> files = Files.list(directory.path().resolve("identity"))) {
+            for (Path file : files.filter(each -> !each.equals(marker)).toList()) {
+                Files.delete(file);
+            }
+        }
+        DurableDirectories.forceNameOf(marker);
+        finish(directory);
+    }
+
     /** Explains a failure of the disk or the data, and says how to continue if the command had begun its changes. */
     StartFailure failure(Path data, Exception failure) {
         String reason = failure instanceof StoreFailure
