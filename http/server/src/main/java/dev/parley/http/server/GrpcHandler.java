@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.UserLimit;
+import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.cluster.metrics.Meters;
 import dev.parley.http.audit.Trail;
 import dev.parley.http.etcd.EtcdApi;
@@ -175,6 +176,9 @@ final class GrpcHandler extends Handler.Abstract {
                             api.node().environment().requestIds().get()));
             EtcdCall call = known.orElseThrow(() -> EtcdFailure.of(Code.UNIMPLEMENTED, "unknown method " + rpc));
             exchange.authenticated(identify());
+            if (request.getHeaders().contains(WriteHeaders.FENCE)) {
+                throw WriteHeaders.fenceRefused();
+            }
             switch (call.serving()) {
                 case Serving.Single single ->
                     serve(single, exchange.next(call.request()).orElse(call.request()));

@@ -79,6 +79,18 @@ class GrpcHandlerTest {
         assertEquals(0, server.http().faults());
     }
 
+    @Test
+    void aCallWithAFenceIsRefused() throws Exception {
+        HttpFields fenced =
+                HttpFields.build().put("content-type", "application/grpc").put("parley-fence", "printer:1");
+        var end = client.call("etcdserverpb.KV/Put", fenced)
+                .send(PutRequest.newBuilder().setKey(KEY).build())
+                .finish()
+                .end();
+        assertEquals("3", end.get("grpc-status"));
+        assertEquals(404, server.get("/v1/kv/color").status());
+    }
+
     private long put(String value) throws Exception {
         PutRequest put = PutRequest.newBuilder()
                 .setKey(KEY)

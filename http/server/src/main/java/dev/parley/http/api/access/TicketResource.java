@@ -21,6 +21,7 @@ public final class TicketResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.local("/v1/access/tickets", RouteRights.ANY_USER, AuditClass.ACCESS)
+                .fencing(Route.Fencing.NEEDLESS)
                 .post("create a ticket for a stream", this::make));
     }
 

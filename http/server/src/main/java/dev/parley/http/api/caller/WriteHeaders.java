@@ -33,7 +33,8 @@ public record WriteHeaders(
         String author, String comment, Optional<String> idempotencyKey, List<Submission.Fence> fences) {
 
     public static final String COMMENT = "Parley-Comment";
-    static final int IDEMPOTENCY_KEY_CHARS_MAX = 255;
+    public static final String FENCE = "Parley-Fence";
+    public static final int IDEMPOTENCY_KEY_CHARS_MAX = 255;
     static final int AUTHOR_CHARS_MAX = 128;
     static final int COMMENT_CHARS_MAX = 1_000;
 
@@ -82,7 +83,7 @@ public record WriteHeaders(
         return author;
     }
 
-    private static Optional<String> idempotencyKey(Request request) {
+    public static Optional<String> idempotencyKey(Request request) {
         Optional<String> key = request.header("Idempotency-Key");
         key.ifPresent(text -> {
             if (!Texts.isPrintableAscii(text, IDEMPOTENCY_KEY_CHARS_MAX)) {
@@ -107,6 +108,14 @@ public record WriteHeaders(
                     "Parley-Fence can contain at most " + Limits.FENCES_PER_COMMAND_MAX + " fencing tokens.");
         }
         return List.copyOf(fences);
+    }
+
+    /** The refusal of a request that would otherwise take effect although its fence may be false. */
+    public static Problem fenceRefused() {
+        return Problem.header(
+                FENCE,
+                "This request cannot be fenced, so nothing was changed. Send it without Parley-Fence, or make the change with a request"
+                        + " that can be fenced, such as PUT /v1/kv/<key> or POST /v1/txn.");
     }
 
     private static Submission.Fence fence(String text) {

@@ -65,6 +65,7 @@ public final class MemberResource implements Resource {
                 Route.replicated("/v1/members", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .get("list the members", this::list),
                 Route.replicated("/v1/members/self:drain", RouteRights.CLUSTER, AuditClass.CONTROL)
+                        .fencing(Route.Fencing.REFUSED)
                         .post("start draining this node", this::drain),
                 Route.replicated("/v1/members/<id>", RouteRights.CLUSTER, AuditClass.CONTROL)
                         .get("read the member <id>", this::get)

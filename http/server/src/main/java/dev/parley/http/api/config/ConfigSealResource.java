@@ -49,6 +49,7 @@ public final class ConfigSealResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.local("/v1/config-seals", RouteRights.some(AccessKind.CONFIG), AuditClass.SECRETS)
+                .fencing(Route.Fencing.NEEDLESS)
                 .post("seal a secret[ for <object>]", this::seal));
     }
 

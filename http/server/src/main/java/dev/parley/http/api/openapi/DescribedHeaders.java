@@ -16,7 +16,10 @@ final class DescribedHeaders {
             names.addAll(List.of("If-Match", "If-None-Match"));
         }
         if (route.agreed() && !read) {
-            names.addAll(List.of("Idempotency-Key", "Parley-Author", "Parley-Comment", "Parley-Fence"));
+            names.addAll(List.of("Idempotency-Key", "Parley-Author", "Parley-Comment"));
+        }
+        if (route.fencing() == Route.Fencing.HONORED && !read) {
+            names.add("Parley-Fence");
         }
         if (route.events() && read) {
             names.add("Last-Event-ID");

@@ -69,6 +69,7 @@ public final class ConfigPlanResource implements Resource {
     @Override
     public List<Route> routes() {
         return List.of(Route.conditional("/v1/config-plans", RouteRights.ANY_USER, AuditClass.PLANS)
+                .fencing(Route.Fencing.NEEDLESS)
                 .post("preview a change of the configuration", this::plan));
     }
 

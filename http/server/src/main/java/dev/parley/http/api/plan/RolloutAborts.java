@@ -40,12 +40,12 @@ final class RolloutAborts {
             within = rollback.rollouts(planning).aborted();
         }
         String reason = comment.isEmpty() ? "rolled back to revision " + rollback.revision() : comment;
-        within.forEach(rollout -> abort(rollout, reason));
+        within.forEach(rollout -> abort(rollout, reason, headers.fences()));
     }
 
-    private void abort(Rollout rollout, String reason) {
+    private void abort(Rollout rollout, String reason, List<Submission.Fence> fences) {
         var command = new RolloutCommand.SteerRollout(rollout.id(), RolloutCommand.Wish.ABORT, reason);
-        Result result = request.replica().submit(Submission.of(command), timeout);
+        Result result = request.replica().submit(new Submission(command, "", Optional.empty(), fences), timeout);
         // If the roll-out has just finished, the rollback reverts its entries like all others.
         if (!(result instanceof Result.Decided(Outcome.Superseded ended, long revision))) {
             Outcomes.answer(result, Outcomes.Asked.of(command));

@@ -66,6 +66,7 @@ public final class ConfigTrialResource implements Resource {
                         RouteRights.always(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)),
                         AuditClass.DATA)
                 .get("list the trials of an instance", this::list)
+                .fencing(Route.Fencing.REFUSED)
                 .post("report the result of a trial", this::report));
     }
 

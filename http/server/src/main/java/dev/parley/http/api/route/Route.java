@@ -38,6 +38,7 @@ public final class Route implements EndpointMetadata {
     private final Function<Request, AuditClass> auditClass;
     private final Map<String, Handling> handlers = new TreeMap<>();
     private final Map<String, AuditAction> actions = new HashMap<>();
+    private Fencing fencing;
     private boolean events;
     private boolean described = true;
     private Predicate<Request> exists = request -> true;
@@ -76,6 +77,16 @@ public final class Route implements EndpointMetadata {
         CompletionStage<Supplier<Answer>> answer(ApiRequest request, String rest);
     }
 
+    /** What the writes of a route do with the header {@code Parley-Fence}. */
+    public enum Fencing {
+        /** Every command that the request submits carries the fence. This is the default of a replicated route. */
+        HONORED,
+        /** The server refuses the request before its handler runs. This is the default of all other routes. */
+        REFUSED,
+        /** The request changes nothing, so it ignores the fence as a read does. */
+        NEEDLESS
+    }
+
     /** How a method is served. */
     public sealed interface Handling {
         record Ordinary(Handler handler) implements Handling {}
@@ -103,6 +114,7 @@ public final class Route implements EndpointMetadata {
                 .toList();
         this.agreed = agreed;
         this.conditional = conditional;
+        this.fencing = agreed ? Fencing.HONORED : Fencing.REFUSED;
         this.rights = rights;
         this.auditClass = auditClass;
     }
@@ -130,6 +142,11 @@ public final class Route implements EndpointMetadata {
     /** Declares that {@code GET} may respond with a stream of events, which a client can resume later. */
     public Route withEvents() {
         events = true;
+        return this;
+    }
+
+    public Route fencing(Fencing declared) {
+        fencing = declared;
         return this;
     }
 
@@ -232,6 +249,10 @@ public final class Route implements EndpointMetadata {
 
     public boolean conditional() {
         return conditional;
+    }
+
+    public Fencing fencing() {
+        return fencing;
     }
 
     public boolean events() {

@@ -257,4 +257,23 @@ class ConfigReleaseResourceTest {
                 .toList();
         assertEquals(path, ConfigChanges.rejectedPath(changes, reason));
     }
+
+    @Test
+    void aRollbackWithAFalseFenceAbortsNoRollout() {
+        long good = set("fenced/pool", "1");
+        String rollout = ROLLOUTS + "/"
+                + post(ROLLOUTS, body("fenced/pool", "2", STAGES))
+                        .json()
+                        .get("id")
+                        .asString();
+        String rollback = "{\"prefix\":\"fenced/\",\"abort_rollouts\":true,\"revision\":" + good + "}";
+
+        assertEquals(
+                409,
+                server.post("/v1/config-rollbacks", rollback, "Parley-Fence: nobodys:1")
+                        .status());
+        assertEquals("running", server.get(rollout).json().get("state").asString());
+        assertEquals(200, server.post("/v1/config-rollbacks", rollback).status());
+        assertEquals("aborted", server.get(rollout).json().get("state").asString());
+    }
 }
