@@ -275,7 +275,7 @@ groups and channels:
   DELETE /v1/groups/<id>/members/<id>:
     {id: leaveGroup, does: Leave a group, ask: /v1/groups/workers/members/w1, 204: none}
   POST /v1/channels/<id>/messages:
-    {id: publishMessage, does: Publish a message, ask: /v1/channels/deploys/messages, body: Message, example: {data: {deployed: v7}}, 202: Published}
+    {id: publishMessage, does: Publish a message, ask: /v1/channels/deploys/messages, headers: [Idempotency-Key], answer headers: [Idempotent-Replay], body: Message, example: {data: {deployed: v7}}, 202: Published}
   GET /v1/channels/<id>/messages:
     {id: listMessages, does: List the messages of a channel, ask: /v1/channels/deploys/messages, query: [page], 200: ChannelPage}
   GET /v1/channels:
@@ -285,7 +285,7 @@ groups and channels:
 
 chat:
   POST /v1/chat/rooms/<id>/messages:
-    {id: sendChatMessage, does: Send a message to a room, ask: /v1/chat/rooms/lobby/messages, query: [acks, timeout], body: ChatMessageToSend, example: {user: ann, text: hello}, 201: ChatMessage}
+    {id: sendChatMessage, does: Send a message to a room, ask: /v1/chat/rooms/lobby/messages, query: [acks, timeout], headers: [Idempotency-Key], answer headers: [Idempotent-Replay], body: ChatMessageToSend, example: {user: ann, text: hello}, 201: ChatMessage}
   GET /v1/chat/rooms/<id>/messages:
     {id: listChatMessages, does: List the messages of a room, ask: /v1/chat/rooms/lobby/messages, query: [before, page], 200: ChatPage}
   GET /v1/chat/rooms:
@@ -390,6 +390,10 @@ maintenance:
     {id: downloadBackup, does: Download a backup, query: [read], answer headers: [Parley-Chat], 200: {"*/*": bytes}}
   GET /v1/backup/log:
     {id: readBackupLog, does: Read the newest log entries for a continuous backup, query: [after, timeout], 200: {"*/*": bytes}}
+  GET /v1/backup/chat:
+    {id: outlineBackupChat, does: Summarize the chat rooms for a continuous backup, query: [initial, timeout], 200: {"*/*": bytes}}
+  POST /v1/backup/chat/changes:
+    {id: readBackupChat, does: Read the changes of chat rooms that a continuous backup lacks, body: {application/octet-stream: bytes}, 200: {"*/*": bytes}}
   POST /v1/restore:
     {id: restorePrefix, does: Revert a prefix to an earlier revision, needs: "The restore needs `write key` on the whole prefix.", query: [timeout], body: Restore, example: {prefix: app/, revision: 1}, 200: Restored}
   POST /v1/compact:

@@ -27,7 +27,7 @@ export function channelView({ name, signal, go }) {
     follow(path, { after: next ?? null }, { signal, told }).catch(tell);
   }, (problem) => !signal.aborted && fill(lines.node, failure(problem, start)));
   start();
-  const place = panel(name, lines.node, may('write', 'channel', name) && h('div.content', writer('Message (JSON or text)', (text) => write('POST', path, { body: { data: parsed(text) } }))));
+  const place = panel(name, lines.node, may('write', 'channel', name) && h('div.content', writer('Message (JSON or text)', (text, headers) => write('POST', path, { headers, body: { data: parsed(text) } }))));
   place.querySelector('header').append(h('div.end', button('Open another channel', () => go({ name: null }))));
   return place;
 }

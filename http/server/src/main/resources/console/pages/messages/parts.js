@@ -35,13 +35,18 @@ export function talk(label, nothing) {
   };
 }
 
-/** A line to write. @param send gets the text; it stays when that throws. @param before what stands before it */
+/**
+ * A line to write. After a failure, the same text is sent with the same idempotency key, so that it cannot appear twice.
+ * @param send gets the text and the headers; the text stays when that throws. @param before what stands before it
+ */
 export function writer(label, send, before = null) {
   const text = h('input', { required: true, autocomplete: 'off' });
+  let attempt = null;
   return h('form.line', {
     async onsubmit(event) {
       event.preventDefault();
-      await send(text.value).then(() => { text.value = ''; }, tell);
+      if (attempt?.text !== text.value) attempt = { text: text.value, key: crypto.getRandomValues(new Uint32Array(4)).join('-') };
+      await send(text.value, { 'Idempotency-Key': attempt.key }).then(() => { text.value = ''; attempt = null; }, tell);
       text.focus();
     },
   }, before, field(label, text), h('button.button.primary', 'Send'));

@@ -64,7 +64,7 @@ function room(name, signal, go) {
     await load();
   });
   const place = panel(name, lines.node, may('write', 'chat', name) && h('div.content',
-    writer(`Write to ${name}`, (text) => write('POST', `${path}/messages`, { body: { text, ...(user.value && { user: user.value }) } }), field('Your name', user))));
+    writer(`Write to ${name}`, (text, headers) => write('POST', `${path}/messages`, { headers, body: { text, ...(user.value && { user: user.value }) } }), field('Your name', user))));
   place.querySelector('header').append(h('div.end', button('All rooms', () => go({ name: null }))));
   return place;
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -141,6 +142,7 @@ final class ChatPageBrowserTest {
                 }
             });
             assertTrue(node.isAlive());
+            assertRetriesPostOnce();
             Page ann = browse(0);
             enter(ann, "ann");
             List<String> texts = new ArrayList<>();
@@ -177,6 +179,44 @@ final class ChatPageBrowserTest {
         console.navigate("http://127.0.0.1:" + port + "/console/messages?view=rooms&name=lobby");
         assertThat(console.getByRole(AriaRole.LOG)).containsText("line 54");
         return console;
+    }
+
+    /** The node takes the first attempt of each page, but the page sees a failure. */
+    private void assertRetriesPostOnce() {
+        Page chat = chromium.open();
+        var isFirst = new AtomicBoolean(true);
+        chat.routeWebSocket(Pattern.compile("/ws"), socket -> socket.connectToServer()
+                .onMessage(frame -> socket.send(
+                        frame.text().contains("\"ack\"") && isFirst.getAndSet(false)
+                                ? frame.text().replace("\"ack\"", "\"error\",\"problem\":{\"status\":504}")
+                                : frame.text())));
+        chat.navigate("http://127.0.0.1:" + port + "/chat?room=retries&user=ann");
+        awaitConnected(chat);
+        say(chat, "by the page");
+        chat.getByText("Send again").click();
+        awaitShown(chat, List.of("by the page"));
+        chat.close();
+
+        Page console = chromium.open();
+        console.navigate("http://127.0.0.1:" + port + "/console/messages?name=retries");
+        Locator text = console.getByLabel("Write to retries");
+        text.fill("by the console");
+        console.route(
+                Pattern.compile("/retries/messages$"),
+                route -> {
+                    route.fetch();
+                    route.abort();
+                },
+                new Page.RouteOptions().setTimes(1));
+        text.press("Enter");
+        assertThat(console.getByRole(AriaRole.LOG)).containsText("by the console");
+        text.press("Enter");
+        assertThat(text).hasValue("");
+        console.close();
+        try (KvClient client = new KvClient()) {
+            String room = client.get(port, "/v1/chat/rooms/retries/messages").body();
+            assertEquals(2, Pattern.compile("by the").matcher(room).results().count(), room);
+        }
     }
 
     private void assertDeletedTextLeaves(Page chat, Page console) {

@@ -3,6 +3,7 @@ package dev.parley.store.chat;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
@@ -322,6 +323,28 @@ public final class ChatHistory implements AutoCloseable {
         tables.map().removeCell(Bytes.utf8("room/" + room));
     }
 
+    /** Applies a change from a backup. It bypasses the journal, so only {@link #flush} makes it durable. */
+    public void apply(RoomChange change) {
+        RoomState room = changedRoom(change.room());
+        change.applyTo(room);
+        change.messages().forEach(message -> note(new ChatEntry.Posted(message)));
+        if (room.isBlank()) {
+            removeRoom(change.room());
+        }
+        // No time passes here, so only a full memtable causes a flush.
+        maintainTables(0);
+    }
+
+    /** Returns when everything up to the last {@link #write} is in the tables. */
+    public void flush() {
+        maintainTables(0);
+        while (!tables.durable().equals(tables.position())) {
+            tables.requestFlush();
+            LockSupport.parkNanos(CHECKPOINT_POLL.toNanos());
+            maintainTables(0);
+        }
+    }
+
     /** Where the messages of a room are put; what is written there shows to readers from {@link #publish} on. */
     public Messages messages(String room) {
         return new Stored(room, tables.map());
@@ -540,6 +563,31 @@ public final class ChatHistory implements AutoCloseable {
                         Keyspace.CHAT,
                         MessageKeys.of(message),
                         new Version.Live(revision, revision, 1, 0, "", message.encode()));
+        index(message, true);
+    }
+
+    /** Shares the revision of the message, because a purge counts revisions. */
+    private void index(ChatMessage message, boolean isKept) {
+        if (!message.hasKey()) {
+            return;
+        }
+        Key entry = KeyIndex.entryOf(message);
+        List<ChatId> ids = new ArrayList<>(unlessDamaged(() -> KeyIndex.read(tables.map(), entry)));
+        ids.remove(message.id());
+        if (isKept) {
+            ids.add(message.id());
+        }
+        tables.map().put(Keyspace.CHAT, entry, KeyIndex.versionOf(ids, revision));
+    }
+
+    /** A damaged index must not stop the chat. The repair writes each message again, which restores its entry. */
+    private <T> List<T> unlessDamaged(Supplier<List<T>> lookup) {
+        try {
+            return lookup.get();
+        } catch (DamagedTables damage) {
+            damaged(String.valueOf(damage.getMessage()));
+            return List.of();
+        }
     }
 
     /** Of one room in the map; only what belongs to the owner is ever written. */
@@ -563,6 +611,12 @@ public final class ChatHistory implements AutoCloseable {
             removed++;
             liveMessages--;
             tables.map().put(Keyspace.CHAT, MessageKeys.of(message), new Version.Tombstone(++revision));
+            index(message, false);
+        }
+
+        @Override
+        public List<ChatMessage> withKey(long key, long atMillis, ChatId except) {
+            return unlessDamaged(() -> KeyIndex.find(map, room, key, atMillis, except));
         }
 
         @Override

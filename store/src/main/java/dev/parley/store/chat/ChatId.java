@@ -33,11 +33,11 @@ public record ChatId(long stamp, Author author) implements Comparable<ChatId> {
         return new ChatId(stamp, new Author(author.node(), author.incarnation() - 1));
     }
 
-    void writeTo(BinaryWriter out) {
+    public void writeTo(BinaryWriter out) {
         out.i64(stamp).text(author.node()).i64(author.incarnation());
     }
 
-    static ChatId read(BinaryReader in) {
+    public static ChatId read(BinaryReader in) {
         return new ChatId(in.i64(), new Author(in.text(), in.i64()));
     }
 

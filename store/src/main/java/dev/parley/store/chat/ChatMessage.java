@@ -13,9 +13,17 @@ import java.util.Optional;
  * @param sequence of its author in this room, ascending; only the deletion of a room causes a gap
  * @param atMillis wall clock of its node, for people
  * @param authenticatedUser the user whose credentials sent the message; empty without credentials, and below format level 21
+ * @param key see {@link PostKeys}; exists from format level 26
  */
 public record ChatMessage(
-        String room, ChatId id, long sequence, String user, String text, long atMillis, String authenticatedUser) {
+        String room,
+        ChatId id,
+        long sequence,
+        String user,
+        String text,
+        long atMillis,
+        String authenticatedUser,
+        long key) {
     private static final int USER_CHARS_MAX = 64;
 
     /** Of UTF-8. */
@@ -27,6 +35,16 @@ public record ChatMessage(
     /** A message that was sent without credentials. */
     public ChatMessage(String room, ChatId id, long sequence, String user, String text, long atMillis) {
         this(room, id, sequence, user, text, atMillis, "");
+    }
+
+    /** A message that was sent without an idempotency key. */
+    public ChatMessage(
+            String room, ChatId id, long sequence, String user, String text, long atMillis, String authenticatedUser) {
+        this(room, id, sequence, user, text, atMillis, authenticatedUser, PostKeys.NONE);
+    }
+
+    public boolean hasKey() {
+        return key != PostKeys.NONE;
     }
 
     /** The rule that the name of a user breaks; empty when it is one. */
@@ -61,15 +79,18 @@ public record ChatMessage(
         return OVERHEAD_BYTES + 2 * (text.length() + user.length() + authenticatedUser.length());
     }
 
-    /** The format has no version, so a negated sequence number announces the authenticated user. */
+    /** The format has no version, so a negated sequence number announces the authenticated user, and a negated stamp the key. */
     public void writeTo(BinaryWriter out) {
-        id.writeTo(out.text(room));
+        (hasKey() ? new ChatId(-id.stamp(), id.author()) : id).writeTo(out.text(room));
         out.i64(authenticatedUser.isEmpty() ? sequence : -sequence)
                 .text(user)
                 .text(text)
                 .i64(atMillis);
         if (!authenticatedUser.isEmpty()) {
             out.text(authenticatedUser);
+        }
+        if (hasKey()) {
+            out.i64(key);
         }
     }
 
@@ -85,7 +106,14 @@ public record ChatMessage(
         ChatId id = ChatId.read(in);
         long sequence = in.i64();
         ChatMessage message = new ChatMessage(
-                room, id, Math.abs(sequence), in.text(), in.text(), in.i64(), sequence < 0 ? in.text() : "");
+                room,
+                new ChatId(Math.abs(id.stamp()), id.author()),
+                Math.abs(sequence),
+                in.text(),
+                in.text(),
+                in.i64(),
+                sequence < 0 ? in.text() : "",
+                id.stamp() < 0 ? in.i64() : PostKeys.NONE);
         if (message.id.stamp() <= 0 || message.sequence <= 0) {
             throw new Malformed("a message number must be at least 1");
         }

@@ -51,6 +51,9 @@ final class ChatSalvage {
         int skipped = TableSalvage.read(tables, new IntactPages.Visitor() {
             @Override
             public void version(Key key, Version version) {
+                if (KeyIndex.isEntry(key)) {
+                    return; // adding the messages builds the index again
+                }
                 if (!(version instanceof Version.Live live)) {
                     deleted.add(fingerprint(key));
                 } else if (!deleted.contains(fingerprint(key))) {

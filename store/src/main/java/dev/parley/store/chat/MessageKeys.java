@@ -13,7 +13,11 @@ final class MessageKeys {
     private MessageKeys() {}
 
     static Key of(ChatMessage message) {
-        return Key.of(text(message.room(), message.id()));
+        return of(message.room(), message.id());
+    }
+
+    static Key of(String room, ChatId id) {
+        return Key.of(text(room, id));
     }
 
     private static String text(String room, ChatId id) {

@@ -3,6 +3,7 @@ package dev.parley.store.chat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Reads the history of a room as it was at one moment. Pure, but for where the messages lie. Not thread-safe. */
 public final class RoomPages {
@@ -31,12 +32,30 @@ public final class RoomPages {
         return before(ChatId.HIGHEST, limit);
     }
 
-    /** The newest of those before a stamp, oldest first. */
+    /** The newest of those before a stamp, oldest first. Of twins, only the oldest counts. */
     public List<ChatMessage> before(ChatId id, int limit) {
         List<ChatMessage> found = new ArrayList<>();
-        messages.descending(id, message -> found.size() < limit && found.add(message));
+        messages.descending(
+                id, message -> found.size() < limit && (isRepeat(message, twin -> false) || found.add(message)));
         Collections.reverse(found);
         return found;
+    }
+
+    /** All messages from this one on, including twins. */
+    public List<ChatMessage> from(ChatMessage first) {
+        List<ChatMessage> found = new ArrayList<>();
+        messages.ascending(first.id().predecessor(), found::add);
+        return found;
+    }
+
+    /**
+     * Whether a reader gets a twin of the message instead. Readers go from old to new, so they have had an older twin already.
+     *
+     * @param isRead whether the reader has read a message before, perhaps on another node
+     */
+    public boolean isRepeat(ChatMessage message, Predicate<ChatMessage> isRead) {
+        return messages.twinsOf(message).stream()
+                .anyMatch(twin -> message.id().isAfter(twin.id()) || isRead.test(twin));
     }
 
     /** Adds the messages after an id, oldest first. */

@@ -38,6 +38,13 @@ public final class RoomState {
         this.forgotten = forgotten;
     }
 
+    /** A room that knows of these messages, and counts none of them. */
+    static RoomState of(Held held, Messages messages) {
+        var state = new RoomState(messages, new Coverage(held.coverage()), new Coverage(held.forgotten()));
+        state.floor = held.floor();
+        return state;
+    }
+
     /**
      * What a node tells another of a room.
      *
@@ -301,6 +308,11 @@ public final class RoomState {
         return coverage.contains(message);
     }
 
+    /** Whether the room has another message that is the same post. */
+    public boolean hasTwinOf(ChatMessage message) {
+        return !messages.twinsOf(message).isEmpty();
+    }
+
     /** Whether nothing is lacking here of what another one has. */
     public boolean coversAll(Coverage theirs) {
         return coverage.containsAll(theirs);
@@ -344,9 +356,7 @@ public final class RoomState {
     /** @throws dev.parley.store.data.Malformed when it is none */
     public static RoomState decode(Bytes encoded, Messages messages) {
         BinaryReader in = new BinaryReader(encoded);
-        Held held = Held.read(in);
-        RoomState state = new RoomState(messages, held.coverage(), held.forgotten());
-        state.floor = held.floor();
+        RoomState state = of(Held.read(in), messages);
         state.count = in.i64();
         state.bytes = in.i64();
         state.dropped = in.i64();

@@ -37,6 +37,14 @@ final class MemoryMessages implements Messages {
         visit(messages.headMap(before, false).descendingMap(), visitor);
     }
 
+    @Override
+    public List<ChatMessage> withKey(long key, long atMillis, ChatId except) {
+        return messages.values().stream()
+                .filter(message -> message.key() == key && !message.id().equals(except))
+                .filter(message -> PostKeys.areWithinWindow(message.atMillis(), atMillis))
+                .toList();
+    }
+
     private void visit(NavigableMap<ChatId, ChatMessage> part, Visitor visitor) {
         for (ChatMessage message : part.values()) {
             visited++;

@@ -12,6 +12,7 @@ import dev.parley.coordination.gossip.RetentionLimit;
 import dev.parley.coordination.gossip.WaitingReaders;
 import dev.parley.store.chat.Author;
 import dev.parley.store.chat.Erasure;
+import dev.parley.store.chat.PostKeys;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
@@ -142,16 +143,51 @@ public final class Channels implements PeerService, AutoCloseable {
     /** Returns the message, or nothing if its topic is new and the claimant may not create another one. */
     public Optional<ChannelMessage> publish(String name, Bytes data, Claimant claimant) {
         synchronized (topics) {
+            return topic(name, claimant)
+                    .map(topic -> append(name, topic, data, PostKeys.NONE, epochMillis.getAsLong()));
+        }
+    }
+
+    /** What became of a client's message. */
+    public sealed interface Result {
+        /** @param isReplay whether an earlier post with the same key has published the message */
+        record Published(String id, boolean isReplay) implements Result {}
+
+        /** Other data was published with the key. */
+        record KeyReused() implements Result {}
+
+        record TooManyChannels(Shortage shortage) implements Result {}
+    }
+
+    /** Publishes a message unless this node knows its {@linkplain PostKeys key}. */
+    public Result publish(String name, Bytes data, long key, Claimant claimant) {
+        synchronized (topics) {
             Optional<Topic> topic = topic(name, claimant);
             if (topic.isEmpty()) {
-                return Optional.empty();
+                return new Result.TooManyChannels(shortage(claimant));
             }
-            long sequence = topic.get().nextOwnSequence(self, lastErased);
-            ChannelMessage message = new ChannelMessage(self, sequence, epochMillis.getAsLong(), data);
-            take(name, topic.get(), message, sequence);
-            wakeUps.release();
-            return Optional.of(message);
+            long now = epochMillis.getAsLong();
+            List<TopicKeys.Use> earlier = topic.get().usesOf(key, now);
+            if (earlier.isEmpty()) {
+                return new Result.Published(
+                        append(name, topic.get(), data, key, now).id(), false);
+            }
+            long content = TopicKeys.hash(data);
+            return earlier.stream()
+                    .filter(use -> use.content() == content)
+                    .findFirst()
+                    .<Result>map(use -> new Result.Published(
+                            Position.of(use.publisher(), use.sequence()).text(), true))
+                    .orElseGet(Result.KeyReused::new);
         }
+    }
+
+    private ChannelMessage append(String name, Topic topic, Bytes data, long key, long atMillis) {
+        long sequence = topic.nextOwnSequence(self, lastErased);
+        var message = new ChannelMessage(self, sequence, atMillis, data, key);
+        take(name, topic, message, sequence);
+        wakeUps.release();
+        return message;
     }
 
     private void take(String name, Topic topic, ChannelMessage message, long floor) {

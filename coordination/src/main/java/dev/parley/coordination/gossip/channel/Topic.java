@@ -15,6 +15,7 @@ final class Topic implements RetentionLimit.Buffer {
     private final int bytesMax;
     private final MessageBuffer last = new MessageBuffer();
     private final Heads heads = new Heads(last::has);
+    private final TopicKeys keys = new TopicKeys();
     private long sent;
     private long firstOwn = 1;
 
@@ -42,6 +43,7 @@ final class Topic implements RetentionLimit.Buffer {
         }
         heads.advance(message.publisher(), message.sequence());
         last.add(message);
+        keys.added(message);
         while (last.size() > messagesMax || last.bytes() > bytesMax && last.size() > 1) {
             dropOldest();
         }
@@ -51,6 +53,12 @@ final class Topic implements RetentionLimit.Buffer {
     private void dropOldest() {
         ChannelMessage oldest = last.removeOldest();
         heads.drop(oldest.publisher(), oldest.sequence());
+        keys.dropped(oldest);
+    }
+
+    /** See {@link TopicKeys#near}. */
+    List<TopicKeys.Use> usesOf(long key, long atMillis) {
+        return keys.near(key, atMillis);
     }
 
     /** Gives up on the messages up to this number, which another node has dropped. Returns false if none of them is missing. */
@@ -75,7 +83,7 @@ final class Topic implements RetentionLimit.Buffer {
 
     Channels.Page read(Position after, int limit, TopicReader.Peers peers) {
         refresh(peers.running());
-        return new TopicReader(heads, last, peers, after).read(limit);
+        return new TopicReader(heads, last, keys, peers, after).read(limit);
     }
 
     /** The number of this node's next message. If it has none in the topic, its numbers begin after {@code lastErased}. */
@@ -97,18 +105,24 @@ final class Topic implements RetentionLimit.Buffer {
         last.removeIf(message ->
                 message.sequence() <= erasure.lastOf(message.publisher().author()));
         heads.erase(erasure);
+        keys.erase(erasure);
     }
 
     int size() {
         return last.size();
     }
 
+    /** The keys of dropped messages may take half of the memory, and whatever the messages do not need. */
     @Override
     public long shrinkTo(long retainedMax) {
-        while (last.bytes() > retainedMax) {
-            dropOldest();
+        while (last.bytes() + keys.droppedBytes() > retainedMax) {
+            if (keys.hasExpired() || keys.droppedBytes() > retainedMax / 2) {
+                keys.forgetOldest();
+            } else {
+                dropOldest();
+            }
         }
-        return last.bytes();
+        return last.bytes() + keys.droppedBytes();
     }
 
     /** Of each publisher the last number. */

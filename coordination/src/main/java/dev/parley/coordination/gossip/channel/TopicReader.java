@@ -32,14 +32,16 @@ final class TopicReader {
 
     private final Heads heads;
     private final MessageBuffer buffer;
+    private final TopicKeys keys;
     private final Peers peers;
     private final SortedMap<Publisher, Long> named;
     private PublisherSummary summary;
     private boolean hasGap;
 
-    TopicReader(Heads heads, MessageBuffer buffer, Peers peers, Position position) {
+    TopicReader(Heads heads, MessageBuffer buffer, TopicKeys keys, Peers peers, Position position) {
         this.heads = heads;
         this.buffer = buffer;
+        this.keys = keys;
         this.peers = peers;
         this.named = new TreeMap<>(position.seen());
         this.summary = position.summary();
@@ -55,15 +57,38 @@ final class TopicReader {
         List<Publisher> candidates = new ArrayList<>(named.keySet());
         afterSummary().stream().filter(this::isUnnamed).forEach(candidates::add);
         candidates.forEach(this::skipDropped);
-        List<ChannelMessage> messages =
-                buffer.unread(candidates, message -> message.sequence() <= seen(message.publisher()), limit);
         Position start = position(mayRewrite);
-        for (ChannelMessage message : messages) {
-            long seen = seen(message.publisher());
-            hasGap |= message.sequence() > seen + 1 && seen < heads.dropped(message.publisher());
-            named.put(message.publisher(), message.sequence());
+        List<ChannelMessage> messages = new ArrayList<>();
+        boolean hasAdvanced = false;
+        // Repeats do not count toward the limit, so a short page still means that there is no more.
+        for (int wanted = limit; wanted > 0; ) {
+            List<ChannelMessage> unread =
+                    buffer.unread(candidates, message -> hasPassed(message.publisher(), message.sequence()), wanted);
+            for (ChannelMessage message : unread) {
+                if (!isRepeat(message)) {
+                    messages.add(message);
+                }
+                pass(message);
+                hasAdvanced = true;
+            }
+            wanted = unread.size() < wanted ? 0 : limit - messages.size();
         }
-        return new Channels.Page(start, messages, messages.isEmpty() ? start : position(mayRewrite), hasGap);
+        return new Channels.Page(start, messages, hasAdvanced ? position(mayRewrite) : start, hasGap);
+    }
+
+    private void pass(ChannelMessage message) {
+        long seen = seen(message.publisher());
+        hasGap |= message.sequence() > seen + 1 && seen < heads.dropped(message.publisher());
+        named.put(message.publisher(), message.sequence());
+    }
+
+    /** Whether the reader has passed a twin, on this node or on another. */
+    private boolean isRepeat(ChannelMessage message) {
+        return keys.twinsOf(message).stream().anyMatch(twin -> hasPassed(twin.publisher(), twin.sequence()));
+    }
+
+    private boolean hasPassed(Publisher publisher, long sequence) {
+        return isSummarized(publisher) || sequence <= seen(publisher);
     }
 
     private long seen(Publisher publisher) {

@@ -10,6 +10,7 @@ import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.Erasure;
 import dev.parley.store.chat.IncompleteMark;
+import dev.parley.store.chat.PostKeys;
 import dev.parley.store.chat.RoomRetention;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
@@ -56,6 +57,7 @@ public final class Chat implements AutoCloseable {
     private final Mutex numbering = new Mutex();
 
     private final Map<String, Long> sequences = new HashMap<>();
+    private final KeyClaims claims;
     private final Rooms rooms;
     private final ChatHistory history;
     private final TableRepair tableRepair;
@@ -63,6 +65,7 @@ public final class Chat implements AutoCloseable {
     private final ChatHealth health;
     private final ChatReplication links;
     private final Deletions deletions;
+    private final ClockSurvey survey;
     private final MemoryAccount catchUpMemory = MemoryAccount.limitedTo(MemoryBudget.CHAT_CATCH_UP.bytes());
     private final AtomicBoolean closed = new AtomicBoolean();
     private long retainAtNanos;
@@ -87,6 +90,7 @@ public final class Chat implements AutoCloseable {
         this.retention = config.retention();
         this.clock = new ChatClock(epochMillis.getAsLong(), history.clock());
         this.time = new MajorityTime(mesh::peers, nanos, epochMillis);
+        this.claims = new KeyClaims(nanos);
         this.rooms = new Rooms(history);
         this.history = history;
         this.tableRepair = new TableRepair(history, rooms);
@@ -96,6 +100,7 @@ public final class Chat implements AutoCloseable {
         this.health = new ChatHealth(mesh, cluster, rooms, mark, history, writer, time);
         this.links =
                 new ChatReplication(mesh, cluster, self, clock, time, rooms, tableRepair, writer, deletions, health);
+        this.survey = new ClockSurvey(mesh, clock, links::completeUpTo, nanos);
         this.settleAtNanos = nanos.getAsLong() + RETAIN_EVERY.toNanos();
         this.retainAtNanos = nanos.getAsLong() + config.patience().toNanos();
     }
@@ -126,6 +131,7 @@ public final class Chat implements AutoCloseable {
             chat.deletions.resume(erasure);
         }
         mesh.register(DELETIONS_SERVICE, chat.deletions);
+        mesh.register(ClockSurvey.SERVICE, chat.survey);
         chat.links.start();
         chat.writer.start();
         return chat;
@@ -186,10 +192,19 @@ public final class Chat implements AutoCloseable {
         }
     }
 
+    /** @param key see {@link PostKeys} */
+    public record Draft(String room, String user, String text, long key) {}
+
     /** What became of a message. */
     public sealed interface Result {
-        /** @param durableOn on how many disks it is known to be */
-        record Posted(ChatMessage message, int durableOn) implements Result {}
+        /**
+         * @param durableOn on how many disks it is known to be
+         * @param isReplay whether an earlier post with the same key has stored the message
+         */
+        record Posted(ChatMessage message, int durableOn, boolean isReplay) implements Result {}
+
+        /** The message was not accepted because another text was posted with its key. */
+        record KeyReused() implements Result {}
 
         /** The message was not accepted because the node is overloaded. A retry may succeed. */
         record Refused(String why) implements Result {}
@@ -213,39 +228,71 @@ public final class Chat implements AutoCloseable {
      * @param origin who posts it, to know it by in {@link Follower#await}
      */
     public Result post(String room, String user, String text, Acks acks, Duration timeout, Origin origin) {
-        return post(room, user, text, acks, timeout, origin, () -> Claimant.ANONYMOUS);
+        return post(new Draft(room, user, text, PostKeys.NONE), acks, timeout, origin, () -> Claimant.ANONYMOUS);
     }
 
     /** Posts for a user, who is looked up only if the room is new, and who may then draw on the reserve of rooms. */
-    public Result post(
-            String room,
-            String user,
-            String text,
-            Acks acks,
-            Duration timeout,
-            Origin origin,
-            Supplier<Claimant> creator) {
-        long startNanos = nanos.getAsLong();
+    public Result post(Draft draft, Acks acks, Duration timeout, Origin origin, Supplier<Claimant> creator) {
+        long deadline = nanos.getAsLong() + timeout.toNanos();
         if (!links.awaitClock(timeout.dividedBy(2))) {
             return new Result.NotJoined();
         }
-        Duration remaining = timeout.minusNanos(nanos.getAsLong() - startNanos);
-        if (rooms.find(room).isEmpty()) {
+        if (rooms.find(draft.room()).isEmpty()) {
             Claimant claimant = creator.get();
-            if (!rooms.admit(room, claimant)) {
+            if (!rooms.admit(draft.room(), claimant)) {
                 return new Result.TooManyRooms(rooms.shortage(claimant));
             }
         }
-        Optional<Pending> posted = write(room, user, text, origin);
+        // A message dated by a clock that is far behind would expire at once.
+        long atMillis = Math.max(epochMillis.getAsLong(), time.millis());
+        if (draft.key() != PostKeys.NONE) {
+            if (!claims.tryClaim(draft.room(), draft.key(), deadline)) {
+                return new Result.Unknown();
+            }
+            List<ChatMessage> earlier = earlierOrKeepClaim(draft, atMillis);
+            if (!earlier.isEmpty()) {
+                return earlier.stream()
+                        .filter(message -> message.text().equals(draft.text()))
+                        .findFirst()
+                        .map(message -> await(links.repeat(message), acks, deadline, true))
+                        .orElseGet(Result.KeyReused::new);
+            }
+        }
+        Optional<Pending> posted = write(draft, atMillis, origin);
         if (posted.isEmpty()) {
+            releaseKey(draft.room(), draft.key());
             return writer.isBroken()
                     ? new Result.Broken()
                     : new Result.Refused("too many messages are waiting to be written");
         }
-        int disks = posted.get().await(() -> wanted(acks), remaining, nanos);
-        links.expectNoMore(posted.get());
+        return await(posted.get(), acks, deadline, false);
+    }
+
+    /** The stored messages with the draft's key. The claim on the key remains only if there are none. */
+    private List<ChatMessage> earlierOrKeepClaim(Draft draft, long atMillis) {
+        boolean isNew = false;
+        try (ChatHistory.View view = history.view()) {
+            List<ChatMessage> earlier = view.messages(draft.room()).withKey(draft.key(), atMillis, ChatId.LOWEST);
+            isNew = earlier.isEmpty();
+            return earlier;
+        } finally {
+            if (!isNew) {
+                releaseKey(draft.room(), draft.key());
+            }
+        }
+    }
+
+    private void releaseKey(String room, long key) {
+        if (key != PostKeys.NONE) {
+            claims.release(room, key);
+        }
+    }
+
+    private Result await(Pending pending, Acks acks, long deadlineNanos, boolean isReplay) {
+        int disks = pending.await(() -> wanted(acks), Duration.ofNanos(deadlineNanos - nanos.getAsLong()), nanos);
+        links.expectNoMore(pending);
         boolean enough = disks >= wanted(acks) || disks >= 1 && acks == Acks.ONE_PEER;
-        return enough ? new Result.Posted(posted.get().message(), disks) : new Result.Unknown();
+        return enough ? new Result.Posted(pending.message(), disks, isReplay) : new Result.Unknown();
     }
 
     private int wanted(Acks acks) {
@@ -261,13 +308,19 @@ public final class Chat implements AutoCloseable {
      *
      * @return empty when too much waits to be written
      */
-    private Optional<Pending> write(String name, String user, String text, Origin origin) {
-        // A message dated by a clock that is far behind would expire at once.
-        long atMillis = Math.max(epochMillis.getAsLong(), time.millis());
+    private Optional<Pending> write(Draft draft, long atMillis, Origin origin) {
+        String name = draft.room();
         return numbering.get(() -> {
             long sequence = sequences.getOrDefault(name, lastErased) + 1;
             ChatMessage message = new ChatMessage(
-                    name, new ChatId(clock.tick(), self), sequence, user, text, atMillis, origin.authenticatedUser);
+                    name,
+                    new ChatId(clock.tick(), self),
+                    sequence,
+                    draft.user(),
+                    draft.text(),
+                    atMillis,
+                    origin.authenticatedUser,
+                    draft.key());
             Pending pending = links.expect(message);
             if (!writer.offer(new HistoryWriter.Work(List.of(message), () -> durable(pending, origin)))) {
                 links.expectNoMore(pending);
@@ -284,6 +337,7 @@ public final class Chat implements AutoCloseable {
         ChatMessage message = pending.message();
         rooms.roomToChange(message.room()).arrive(message, Optional.of(origin));
         clock.arrived(message.id().stamp());
+        releaseKey(message.room(), message.key());
         pending.keptBy(self.node());
         links.tell(message);
     }
@@ -398,6 +452,10 @@ public final class Chat implements AutoCloseable {
     /** See {@link ChatHistory#checkpoint}. */
     public ChatCheckpoint checkpoint(Duration timeout) {
         return history.checkpoint(health.isComplete(), timeout, nanos);
+    }
+
+    public ChatBackupSource backupSource() {
+        return new ChatBackupSource(mesh, cluster, rooms, deletions, health, survey);
     }
 
     /** See {@link ChatHistory#scrub}. */

@@ -1,5 +1,6 @@
 package dev.parley.coordination.gossip.chat;
 
+import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.Coverage;
 import dev.parley.store.chat.RoomState;
@@ -55,6 +56,12 @@ sealed interface ChatGossip {
     /** What the receiver lacks. @param more whether that is not all */
     record Missing(List<ChatMessage> messages, boolean more) implements ChatGossip {}
 
+    /** A message of any node whose post a client has repeated, to be kept and confirmed. Exists from format level 26. */
+    record Repeated(ChatMessage message) implements ChatGossip {}
+
+    /** The reply to {@link Repeated}. Unlike {@link Kept}, it can name the message of any author. */
+    record Confirmed(String room, ChatId id) implements ChatGossip {}
+
     default Bytes encode() {
         BinaryWriter out = new BinaryWriter(512);
         switch (this) {
@@ -76,6 +83,8 @@ sealed interface ChatGossip {
                 out.u8(5).flag(more).i32(messages.size());
                 messages.forEach(message -> message.writeTo(out));
             }
+            case Repeated(ChatMessage message) -> message.writeTo(out.u8(6));
+            case Confirmed(String room, ChatId id) -> id.writeTo(out.u8(7).text(room));
         }
         return out.toBytes();
     }
@@ -102,6 +111,8 @@ sealed interface ChatGossip {
                 boolean more = in.flag();
                 yield new Missing(in.list(content.size(), () -> ChatMessage.read(in)), more);
             }
+            case 6 -> new Repeated(ChatMessage.read(in));
+            case 7 -> new Confirmed(in.text(), ChatId.read(in));
             default -> throw new Malformed("unknown chat message type");
         };
     }

@@ -9,6 +9,7 @@ import dev.parley.coordination.gossip.Priority;
 import dev.parley.coordination.gossip.RepeatSchedule;
 import dev.parley.coordination.gossip.Replies;
 import dev.parley.store.chat.Author;
+import dev.parley.store.chat.ChatId;
 import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.RoomState;
 import dev.parley.store.chat.Stability;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -57,7 +59,7 @@ final class ChatReplication implements PeerService {
     private final HistoryWriter writer;
     private final Deletions deletions;
     private final ChatHealth health;
-    private final Map<ChatGossip.Kept, Pending> pending = new ConcurrentHashMap<>();
+    private final Map<MessageName, Pending> pending = new ConcurrentHashMap<>();
     private final Map<String, PeerRepair> repairs = new ConcurrentHashMap<>();
     private final AtomicBoolean sawDifference = new AtomicBoolean();
     private final Stability stability = new Stability();
@@ -67,12 +69,21 @@ final class ChatReplication implements PeerService {
     private final Thread comparing =
             Thread.ofPlatform().daemon().name("chat-compare").unstarted(this::compare);
 
+    private record MessageName(String room, ChatId id) {
+        static MessageName of(ChatMessage message) {
+            return new MessageName(message.room(), message.id());
+        }
+    }
+
     /** A message that was posted here, and on whose disks it is. Any thread. */
     static final class Pending {
         private static final long ASK_EVERY_MILLIS = 100;
 
         private final ChatMessage message;
         private final Replies disks = new Replies();
+
+        /** A post and its retries can wait at once. Changes only within an update of the map that holds this object. */
+        private int waiters;
 
         private Pending(ChatMessage message) {
             this.message = message;
@@ -149,6 +160,13 @@ final class ChatReplication implements PeerService {
         }
     }
 
+    /** This node has everything that the peer had when its clock had this stamp. */
+    long completeUpTo(String peer) {
+        synchronized (stability) {
+            return stability.here(Set.of(peer), Long.MAX_VALUE);
+        }
+    }
+
     // -- a message of this node -----------------------------------------------------------------------------------
 
     /**
@@ -191,21 +209,28 @@ final class ChatReplication implements PeerService {
 
     /** Others will say that they keep it. */
     Pending expect(ChatMessage message) {
-        Pending expected = new Pending(message);
-        pending.put(nameOf(message), expected);
-        return expected;
+        return pending.compute(MessageName.of(message), (name, known) -> {
+            Pending expected = known == null ? new Pending(message) : known;
+            expected.waiters++;
+            return expected;
+        });
     }
 
     void expectNoMore(Pending expected) {
-        pending.remove(nameOf(expected.message()));
-    }
-
-    private static ChatGossip.Kept nameOf(ChatMessage message) {
-        return new ChatGossip.Kept(message.room(), message.id().stamp());
+        pending.computeIfPresent(
+                MessageName.of(expected.message()), (name, known) -> --known.waiters == 0 ? null : known);
     }
 
     void tell(ChatMessage message) {
         mesh.sendToAll(Chat.SERVICE, Priority.CHAT, new ChatGossip.Live(List.of(message)).encode());
+    }
+
+    /** Finds out again which nodes have a message that is on this node's disk, and sends it to those that lack it. */
+    Pending repeat(ChatMessage message) {
+        Pending expected = expect(message);
+        expected.keptBy(self.node());
+        mesh.sendToAll(Chat.SERVICE, Priority.CHAT, new ChatGossip.Repeated(message).encode());
+        return expected;
     }
 
     // -- what others say ------------------------------------------------------------------------------------------
@@ -216,11 +241,14 @@ final class ChatReplication implements PeerService {
             return;
         }
         switch (ChatGossip.decode(content)) {
-            case ChatGossip.Live(List<ChatMessage> messages) -> keep(from, messages, true, false);
-            case ChatGossip.Missing(List<ChatMessage> messages, boolean more) -> keep(from, messages, false, more);
+            case ChatGossip.Live(List<ChatMessage> messages) ->
+                keep(from, messages, false, () -> acknowledge(from, messages));
+            case ChatGossip.Missing(List<ChatMessage> messages, boolean more) -> keep(from, messages, more, () -> {});
+            case ChatGossip.Repeated(ChatMessage message) ->
+                keep(from, List.of(message), false, () -> confirm(from, message));
             case ChatGossip.Acknowledged(List<ChatGossip.Kept> kept) ->
-                kept.forEach(name ->
-                        Optional.ofNullable(pending.get(name)).ifPresent(awaited -> awaited.keptBy(from.node())));
+                kept.forEach(own -> keptBy(from, own.room(), new ChatId(own.stamp(), self)));
+            case ChatGossip.Confirmed(String room, ChatId id) -> keptBy(from, room, id);
             case ChatGossip.Digest digest -> compareWith(from, digest);
             case ChatGossip.Have have -> {
                 learn(from, have);
@@ -229,9 +257,32 @@ final class ChatReplication implements PeerService {
         }
     }
 
-    private void keep(PeerIdentity from, List<ChatMessage> messages, boolean live, boolean more) {
-        List<ChatMessage> wanted = messages.stream().filter(this::isUsable).toList();
-        List<ChatMessage> fresh = wanted.stream()
+    private void keptBy(PeerIdentity peer, String room, ChatId id) {
+        Optional.ofNullable(pending.get(new MessageName(room, id))).ifPresent(awaited -> awaited.keptBy(peer.node()));
+    }
+
+    private void acknowledge(PeerIdentity author, List<ChatMessage> messages) {
+        List<ChatGossip.Kept> kept = messages.stream()
+                .filter(this::isHeld)
+                .map(message -> new ChatGossip.Kept(message.room(), message.id().stamp()))
+                .toList();
+        mesh.send(author.node(), Chat.SERVICE, Priority.CHAT, new ChatGossip.Acknowledged(kept).encode());
+    }
+
+    private void confirm(PeerIdentity peer, ChatMessage message) {
+        if (isHeld(message)) {
+            mesh.send(
+                    peer.node(),
+                    Chat.SERVICE,
+                    Priority.CHAT,
+                    new ChatGossip.Confirmed(message.room(), message.id()).encode());
+        }
+    }
+
+    /** @param reply runs once the messages are on the disk */
+    private void keep(PeerIdentity from, List<ChatMessage> messages, boolean more, Runnable reply) {
+        List<ChatMessage> fresh = messages.stream()
+                .filter(this::isUsable)
                 .filter(message -> !isHeld(message) && rooms.admit(message.room(), Claimant.NODE))
                 .toList();
         List<ChatMessage> restored = messages.stream()
@@ -243,13 +294,7 @@ final class ChatReplication implements PeerService {
                 hasAdvanced |= !isDeleted(message)
                         && rooms.roomToChange(message.room()).arrive(message, Optional.empty());
             }
-            if (live) {
-                List<ChatGossip.Kept> kept = wanted.stream()
-                        .filter(this::isHeld)
-                        .map(ChatReplication::nameOf)
-                        .toList();
-                mesh.send(from.node(), Chat.SERVICE, Priority.CHAT, new ChatGossip.Acknowledged(kept).encode());
-            }
+            reply.run();
             // All peers answer an inventory with the same batch, and the copy continues with the fastest one.
             if (more && hasAdvanced) {
                 repairOf(from).requestMore(messages.getLast().room());

@@ -71,8 +71,9 @@ final class Room implements RetentionLimit.Buffer {
      *
      * @param origin whoever posted it through this node
      * @param position behind it, for who read everything before
+     * @param isRepeat whether a twin came first, which the followers have had
      */
-    record Arrival(ChatMessage message, Optional<Chat.Origin> origin, String position) {
+    record Arrival(ChatMessage message, Optional<Chat.Origin> origin, String position, boolean isRepeat) {
         long bytes() {
             return message.bytes() + position.length();
         }
@@ -102,7 +103,8 @@ final class Room implements RetentionLimit.Buffer {
             }
             history.publish();
             arrived++;
-            Arrival arrival = new Arrival(message, origin, new ChatPosition.Seen(state.end()).text());
+            Arrival arrival =
+                    new Arrival(message, origin, new ChatPosition.Seen(state.end()).text(), state.hasTwinOf(message));
             lately.add(arrival);
             latelyBytes += arrival.bytes();
             if (lately.size() > FOLLOWED_MAX) {
@@ -288,7 +290,7 @@ final class Room implements RetentionLimit.Buffer {
             case Chat.Reading.Before(ChatId id) -> newest(pages, pages.before(id, limit + 1), limit);
             case Chat.Reading.After(ChatPosition position) -> {
                 CatchUp next = CatchUp.after(pages, position, new MessageBatch(limit, Long.MAX_VALUE));
-                yield new Chat.Page(next.messages(), next.incomplete(), next.gap(), next.position());
+                yield new Chat.Page(next.shown(), next.incomplete(), next.gap(), next.position());
             }
         };
     }
@@ -414,10 +416,13 @@ final class Room implements RetentionLimit.Buffer {
             for (Arrival arrival : arrivals) {
                 if (ahead.filter(own -> own.contains(arrival.message())).isEmpty()) {
                     ahead = ahead.map(own -> own.after(List.of(arrival.message()), ChatId.LOWEST));
-                    unread.add(new Chat.Followed(
-                            arrival.message(),
-                            arrival.origin().filter(origin::equals).isPresent(),
-                            ahead.map(own -> new ChatPosition.Seen(own).text()).orElse(arrival.position())));
+                    if (!arrival.isRepeat()) {
+                        unread.add(new Chat.Followed(
+                                arrival.message(),
+                                arrival.origin().filter(origin::equals).isPresent(),
+                                ahead.map(own -> new ChatPosition.Seen(own).text())
+                                        .orElse(arrival.position())));
+                    }
                 }
             }
             return unread;

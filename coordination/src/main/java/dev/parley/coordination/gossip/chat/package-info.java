@@ -14,6 +14,8 @@
  *
  * <p><b>A reader</b> resumes from a {@code ReadPosition}. {@code CatchUp} holds the stored messages that the reader lacks.
  *
+ * <p><b>A retried post</b> is recognized by its key, as {@code PostKeys} explains.
+ *
  * <p><b>Wrong clocks.</b> If a node's clock is behind the majority's, the node takes a message's {@code at} from
  * theirs. A message from a clock that was ahead can delay the expiry of later messages, but not while its {@code at}
  * lies more than a day in the future.

@@ -233,4 +233,13 @@ class ChannelsTest {
         await().until(() -> channels.get("n3").exists("t"));
         assertTrue(channels.get("n3").read("t", Position.START, 1).hasGap());
     }
+
+    @Test
+    void aRetryOnAnotherNodeGetsTheIdOfTheFirstMessage() {
+        var first = (Channels.Result.Published) channels.get("n1").publish("t", Bytes.utf8("1"), 7, Claimant.ANONYMOUS);
+        await().until(() -> read("n2", "n1").size() == 1);
+        assertEquals(
+                new Channels.Result.Published(first.id(), true),
+                channels.get("n2").publish("t", Bytes.utf8("1"), 7, Claimant.ANONYMOUS));
+    }
 }

@@ -9,6 +9,7 @@ import dev.parley.store.chat.ChatMessage;
 import dev.parley.store.chat.Coverage;
 import dev.parley.store.chat.ReadPosition;
 import dev.parley.store.chat.RoomState;
+import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ class ChatFormatsTest {
                         "a",
                         "r",
                         new TreeMap<>(Map.of("r", new RoomState.Held(message.id(), coverage(), new Coverage())))),
+                new ChatGossip.Repeated(new ChatMessage("r", message.id(), 2, "u", "t", 9, "ann", -3)),
+                new ChatGossip.Confirmed("r", message.id()),
                 new ChatGossip.Missing(List.of(message, message), true))) {
             assertEquals(gossip, ChatGossip.decode(gossip.encode()));
         }
@@ -70,5 +73,19 @@ class ChatFormatsTest {
         for (String broken : List.of("", "p", "p!", "pAAAA", "5", "5-", "-n1", "x-n1", "9999999999999999999-n1")) {
             assertEquals(Optional.empty(), ChatPosition.parse(broken), broken);
         }
+    }
+
+    @Test
+    void aMessageWithoutAKeyKeepsItsReleasedBytes() {
+        var released = new BinaryWriter(64)
+                .text("r")
+                .i64(5)
+                .text("n-1")
+                .i64(-7)
+                .i64(2)
+                .text("ä")
+                .text("ü\n")
+                .i64(9);
+        assertEquals(released.toBytes(), message.encode());
     }
 }

@@ -432,7 +432,7 @@ class ChatTest {
     @Test
     void aMajorityIsAskedForOnlyWhereItIsWantedAndItsLackIsNoAcknowledgement() {
         await().until(() ->
-                post("n1", "x", Chat.Acks.MAJORITY, PATIENCE) instanceof Chat.Result.Posted(var m, int disks)
+                post("n1", "x", Chat.Acks.MAJORITY, PATIENCE) instanceof Chat.Result.Posted(var m, int disks, var _)
                         && disks >= 2);
         trio.isolate("n1");
         assertInstanceOf(Chat.Result.Unknown.class, post("n1", "y", Chat.Acks.MAJORITY, Duration.ofMillis(200)));

@@ -36,6 +36,7 @@ final class FuzzRequests {
             "/v1/channels",
             "/v1/channels/",
             "/v1/chat/rooms/",
+            "/v1/backup/chat/changes",
             "/v1/audit",
             "/v1/access/users/bob/holdings",
             "/v1/access/issuers",

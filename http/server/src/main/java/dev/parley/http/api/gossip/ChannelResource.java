@@ -5,6 +5,7 @@ import dev.parley.coordination.gossip.channel.Channels;
 import dev.parley.coordination.gossip.channel.Position;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
@@ -40,6 +41,7 @@ public final class ChannelResource implements Resource {
     private static final int STREAM_BATCH = 16;
 
     private final Channels channels;
+    private final MessageKeyGate keys = new MessageKeyGate();
     private final LongSupplier nanos;
     private final BooleanSupplier stopping;
 
@@ -87,10 +89,16 @@ public final class ChannelResource implements Resource {
         Bytes data = JsonObject.data(request, Channels.DATA_BYTES_MAX);
         Claimant creator =
                 channels.exists(topic) ? Claimant.ANONYMOUS : GossipNames.claimant(request.replica(), request.caller());
-        ChannelMessage message = channels.publish(topic, data, creator)
-                .orElseThrow(() -> Outcomes.limitReached(channels.shortage(creator)));
-        JsonWriter json = new JsonWriter(96);
-        return Answer.json(202, json.object().name("id").text(message.id()).end());
+        long key = keys.keyOf(WriteHeaders.idempotencyKey(request), request.replica(), request.user(), "");
+        return switch (channels.publish(topic, data, key, creator)) {
+            case Channels.Result.Published(String id, boolean isReplay) -> {
+                Answer answer = Answer.json(
+                        202, new JsonWriter(96).object().name("id").text(id).end());
+                yield isReplay ? answer.header(Outcomes.REPLAY, "true") : answer;
+            }
+            case Channels.Result.KeyReused() -> throw MessageKeyGate.reused("Idempotency-Key");
+            case Channels.Result.TooManyChannels(var shortage) -> throw Outcomes.limitReached(shortage);
+        };
     }
 
     private Answer get(ApiRequest request, String rest) {

@@ -6,6 +6,7 @@ import dev.parley.coordination.gossip.chat.Chat.Reading;
 import dev.parley.coordination.gossip.chat.ChatPosition;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
@@ -145,14 +146,18 @@ public final class ChatResource implements Resource {
         Said said = JsonObject.read(request, request.body(BODY_BYTES_MAX), Said::of);
         Supplier<Claimant> creator = () -> GossipNames.claimant(request.replica(), request.caller());
         var origin = new Chat.Origin(request.caller().user());
-        return switch (chat.post(room, said.user(), said.text(), acks, timeout, origin, creator)) {
-            case Chat.Result.Posted(ChatMessage message, int durableOn) -> {
+        long key =
+                desk.keys().keyOf(WriteHeaders.idempotencyKey(request), request.replica(), request.user(), said.user());
+        return switch (chat.post(new Chat.Draft(room, said.user(), said.text(), key), acks, timeout, origin, creator)) {
+            case Chat.Result.Posted(ChatMessage message, int durableOn, boolean isReplay) -> {
                 JsonWriter json = new JsonWriter(512);
                 json.object();
                 ChatJson.fields(json, message);
                 json.name("durable_on").number(durableOn);
-                yield Answer.json(201, json.end()).header("Location", "/v1/chat/rooms/" + room + "/messages");
+                Answer answer = Answer.json(201, json.end()).header("Location", "/v1/chat/rooms/" + room + "/messages");
+                yield isReplay ? answer.header(Outcomes.REPLAY, "true") : answer;
             }
+            case Chat.Result.KeyReused() -> throw MessageKeyGate.reused("Idempotency-Key");
             case Chat.Result.TooManyRooms(var shortage) -> throw Outcomes.limitReached(shortage);
             case Chat.Result.Refused(String why) -> throw Problem.of(ProblemType.QUEUE_FULL, why + ".");
             case Chat.Result.Broken() ->
@@ -167,7 +172,7 @@ public final class ChatResource implements Resource {
                 throw Problem.of(
                         ProblemType.UNKNOWN_OUTCOME,
                         "Too few nodes confirmed in time that they stored the message. The message may"
-                                + " still be delivered.");
+                                + " still be delivered, so retry it only with the same Idempotency-Key.");
         };
     }
 
@@ -259,7 +264,9 @@ public final class ChatResource implements Resource {
             }
             for (ChatMessage message : start.messages()) {
                 position = start.advance(position, message);
-                write(writer, message, position.text());
+                if (start.isShown(message)) {
+                    write(writer, message, position.text());
+                }
             }
             writer.flushOrKeepAlive();
             return writer;

@@ -15,14 +15,19 @@ import java.util.function.LongSupplier;
 
 /** What clients of chat share at this node. Any thread. */
 public record ChatService(
-        Chat chat, Groups groups, LongSupplier nanos, BooleanSupplier stopping, HolderAccount clients) {
+        Chat chat,
+        Groups groups,
+        LongSupplier nanos,
+        BooleanSupplier stopping,
+        HolderAccount clients,
+        MessageKeyGate keys) {
     /** The limit on the WebSocket clients of one node. */
     static final Reserve CLIENT_LIMIT = Reserve.above(CountedLimit.CHAT_CLIENTS);
 
     private static final String CLIENTS = "chat_clients";
 
     public ChatService(Chat chat, Groups groups, LongSupplier nanos, BooleanSupplier stopping) {
-        this(chat, groups, nanos, stopping, new HolderAccount());
+        this(chat, groups, nanos, stopping, new HolderAccount(), new MessageKeyGate());
     }
 
     /** No group that a client can name. */

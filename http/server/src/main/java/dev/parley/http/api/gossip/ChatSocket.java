@@ -191,7 +191,7 @@ final class ChatSocket implements WebSocketHandler {
         try {
             CatchUp start = follower.start();
             return send(ChatJson.frame("history", json -> {
-                ChatJson.list(json, start.messages());
+                ChatJson.list(json, start.shown());
                 json.name("position").text(start.position());
                 if (start.gap()) {
                     json.name("gap").bool(true);
@@ -263,18 +263,23 @@ final class ChatSocket implements WebSocketHandler {
     }
 
     private void post(ChatFrame frame) {
+        String sender = frame.user().orElse(user);
+        long key;
+        try {
+            key = desk.keys().keyOf(frame.idempotencyKey(), replica, caller.user(), sender);
+        } catch (Problem notReady) {
+            throw new WebSocketClosing(WebSocketClosing.OVERLOADED, "this node does not have the cluster's state yet");
+        }
         posting = true;
         Chat.Result result = desk.chat()
                 .post(
-                        room,
-                        user,
-                        frame.text(),
+                        new Chat.Draft(room, sender, frame.text(), key),
                         Chat.Acks.ONE_PEER,
                         POST_WITHIN,
                         origin,
                         () -> GossipNames.claimant(replica, caller));
         switch (result) {
-            case Chat.Result.Posted(ChatMessage message, int durableOn) ->
+            case Chat.Result.Posted(ChatMessage message, int durableOn, boolean isReplay) ->
                 note(ChatJson.frame("ack", json -> {
                     frame.clientId().ifPresent(id -> json.name("client_id").text(id));
                     json.name("id").text(message.id().text());
@@ -283,7 +288,11 @@ final class ChatSocket implements WebSocketHandler {
                     if (!message.authenticatedUser().isEmpty()) {
                         json.name("authenticated_user").text(message.authenticatedUser());
                     }
+                    if (isReplay) {
+                        json.name("replay").bool(true);
+                    }
                 }));
+            case Chat.Result.KeyReused() -> error(MessageKeyGate.reused("/idempotency_key"), frame.clientId());
             case Chat.Result.TooManyRooms(var shortage) -> error(Outcomes.limitReached(shortage), frame.clientId());
             case Chat.Result.Refused(String why) -> throw new WebSocketClosing(WebSocketClosing.OVERLOADED, why);
             case Chat.Result.Broken() ->

@@ -42,7 +42,7 @@ public final class BackupResource implements Resource {
     private final Checkpoints checkpoints;
     private final Chat chat;
     private final Environment ambient;
-    private final BackupLogResource log;
+    private final List<Resource> continuous;
     private final DownloadSlots slots = new DownloadSlots(1);
 
     public BackupResource(String cluster, Checkpoints checkpoints, Chat chat, Environment ambient) {
@@ -51,7 +51,7 @@ public final class BackupResource implements Resource {
         this.checkpoints = checkpoints;
         this.chat = chat;
         this.ambient = ambient;
-        this.log = new BackupLogResource(ambient);
+        this.continuous = List.of(new BackupLogResource(ambient), new BackupChatResource(chat.backupSource()));
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class BackupResource implements Resource {
                                         RouteRights.always(Need.ofCluster(Verb.MANAGE)),
                                         AuditClass.CONTROL)
                                 .direct("GET", "start a download of a backup", this::get)),
-                        log.routes().stream())
+                        continuous.stream().flatMap(resource -> resource.routes().stream()))
                 .toList();
     }
 

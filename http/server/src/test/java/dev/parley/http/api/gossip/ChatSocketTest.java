@@ -139,6 +139,31 @@ class ChatSocketTest {
     }
 
     @Test
+    void aFrameWithAKeyIsPostedOnceAlsoIfTheRetryComesOverHttp() throws InterruptedException {
+        server.node().useNewestFormat();
+        String path = "/v1/chat/rooms/keys/messages";
+        try (Client ann = client("keys", "?user=ann")) {
+            ann.send("{\"text\":\"hi\",\"idempotency_key\":\"k\",\"client_id\":\"1\"}");
+            JsonNode first = ann.next("ack");
+            ann.send("{\"text\":\"hi\",\"idempotency_key\":\"k\",\"client_id\":\"2\"}");
+            JsonNode retry = ann.next("ack");
+            assertEquals(first.get("id"), retry.get("id"));
+            assertTrue(retry.path("replay").asBoolean() && !first.has("replay"));
+            assertEquals(
+                    first.get("id"),
+                    server.post(path, "{\"user\":\"ann\",\"text\":\"hi\"}", "Idempotency-Key: k")
+                            .json()
+                            .get("id"));
+
+            ann.send("{\"text\":\"other\",\"idempotency_key\":\"k\"}");
+            assertEquals(422, ann.next("error").at("/problem/status").asInt());
+            ann.send("{\"user\":\"bot\",\"text\":\"hi\",\"client_id\":\"1\"}");
+            ann.next("ack");
+        }
+        assertEquals(List.of("ann", "bot"), server.get(path).json().findValuesAsString("user"));
+    }
+
+    @Test
     @DisplayName("the history is the last 50; from a position on it is what was missed")
     void theHistoryIsTheLastFiftyOrWhatWasMissed() throws InterruptedException {
         for (int i = 0; i < 60; i++) {
@@ -222,7 +247,7 @@ class ChatSocketTest {
                 assertFalse(problem.get("request_id").asString().isEmpty());
             }
             client.send("{\"no\":\"type\"}");
-            client.next("ack");
+            assertEquals("/text", client.next("error").at("/problem/field").asString());
             client.send("{ broken");
             client.next("ack");
         }
