@@ -6,10 +6,10 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.parley.coordination.json.ParserMessage;
+import dev.parley.coordination.json.StrictJson;
 import dev.parley.http.etcd.EtcdFailure.Code;
-import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.ParserMessage;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +71,7 @@ final class JsonMessages {
     /** @throws EtcdFailure when it cannot be read */
     static JsonParser parser(byte[] body) {
         try {
-            return JsonReader.FACTORY.createParser(ObjectReadContext.empty(), body);
+            return StrictJson.FACTORY.createParser(ObjectReadContext.empty(), body);
         } catch (JacksonException malformed) {
             throw malformed(malformed);
         }

@@ -1,6 +1,7 @@
 package dev.parley.http.message;
 
-import dev.parley.http.Nearest;
+import dev.parley.coordination.json.StrictJson;
+import dev.parley.coordination.text.Nearest;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.WholeNumber;
@@ -86,7 +87,7 @@ public final class JsonObject {
     }
 
     public String pointer(String field) {
-        return JsonReader.pointer(pointer, field);
+        return StrictJson.pointer(pointer, field);
     }
 
     /** @throws Problem when there is a field that is not known */

@@ -1,5 +1,6 @@
 package dev.parley.http.message;
 
+import dev.parley.coordination.json.JsonEscapes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -10,7 +11,6 @@ import java.util.Base64;
  * server-sent events. Not thread-safe.
  */
 public final class JsonWriter {
-    private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] TRUE = "true".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] FALSE = "false".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
@@ -111,9 +111,9 @@ public final class JsonWriter {
         int copied = 0;
         for (int i = 0; i < utf8.length; i++) {
             byte unit = utf8[i];
-            if (unit == '"' || unit == '\\' || unit >= 0 && unit < 0x20 || unit == 0x7F) {
+            if (JsonEscapes.isNeeded(unit)) {
                 copy(utf8, copied, i);
-                escape(unit);
+                raw(JsonEscapes.of(unit));
                 copied = i + 1;
             }
         }
@@ -257,24 +257,6 @@ public final class JsonWriter {
         room(end - start);
         System.arraycopy(from, start, buffer, size, end - start);
         size += end - start;
-    }
-
-    private void escape(byte unit) {
-        room(6);
-        buffer[size++] = '\\';
-        switch (unit) {
-            case '"', '\\' -> buffer[size++] = unit;
-            case '\n' -> buffer[size++] = 'n';
-            case '\r' -> buffer[size++] = 'r';
-            case '\t' -> buffer[size++] = 't';
-            default -> {
-                buffer[size++] = 'u';
-                buffer[size++] = '0';
-                buffer[size++] = '0';
-                buffer[size++] = HEX[unit >> 4];
-                buffer[size++] = HEX[unit & 15];
-            }
-        }
     }
 
     private void room(int more) {

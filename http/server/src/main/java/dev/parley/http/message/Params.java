@@ -1,6 +1,6 @@
 package dev.parley.http.message;
 
-import dev.parley.http.Nearest;
+import dev.parley.coordination.text.Nearest;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.TextEncoding;

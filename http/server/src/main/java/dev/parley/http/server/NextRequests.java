@@ -1,6 +1,6 @@
 package dev.parley.http.server;
 
-import dev.parley.http.Nearest;
+import dev.parley.coordination.text.Nearest;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;

@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import dev.parley.coordination.json.MalformedJson;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.CallersReplica;
 import dev.parley.http.api.answer.Outcomes;
@@ -21,6 +22,7 @@ import dev.parley.http.audit.Trail;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.HeapForAnswer;
+import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -365,6 +367,7 @@ final class RequestDispatcher {
                     sender.abort(gone);
                 }
                 case TurnDenied denied -> fail(TurnFailures.of(denied));
+                case MalformedJson malformed -> fail(JsonReader.problem(malformed));
                 case DamagedTables damage ->
                     complete(refused(
                             request,

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.access;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Permission;
 import dev.parley.store.access.PermissionText;

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.app;
 
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.access.AccessDoubt;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.config.release.PlannedCommand;

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.backup;
 
+import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.api.kv.BulkLine;
-import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Bytes;

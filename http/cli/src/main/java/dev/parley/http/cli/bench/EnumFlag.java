@@ -1,6 +1,6 @@
 package dev.parley.http.cli.bench;
 
-import dev.parley.http.Nearest;
+import dev.parley.coordination.text.Nearest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.http.appconfig.JsonEquality;
+import dev.parley.coordination.config.layer.JsonEquality;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;

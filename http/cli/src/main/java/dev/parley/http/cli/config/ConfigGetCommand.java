@@ -1,6 +1,6 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.http.appconfig.ReaderWarnings;
+import dev.parley.coordination.config.layer.ReaderWarnings;
 import dev.parley.http.cli.config.files.OpenedSecrets;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;

@@ -1,12 +1,12 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.Property;
-import dev.parley.http.appconfig.PropertyNames;
-import dev.parley.http.appconfig.UnrepresentableConfig;
-import dev.parley.http.message.JsonReader;
-import dev.parley.http.plan.LayerEditor;
+import dev.parley.coordination.config.edit.LayerEditor;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.Property;
+import dev.parley.coordination.config.layer.PropertyNames;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
+import dev.parley.coordination.json.StrictJson;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,7 +45,7 @@ final class ListElementEdit {
         }
         String holder = list.get().source().entry();
         JsonNode edited =
-                JsonReader.stored(Objects.requireNonNull(layer.entries().get(holder)));
+                StrictJson.stored(Objects.requireNonNull(layer.entries().get(holder)));
         JsonNode elements = edited;
         for (String member : list.get().source().members()) {
             elements = elements.path(member);
@@ -71,7 +71,7 @@ final class ListElementEdit {
         return definitions.stream()
                 .filter(list -> element.startsWith(list.name() + "["))
                 .min(Comparator.comparingInt(list -> list.name().length()))
-                .filter(list -> JsonReader.stored(list.json()).isArray())
+                .filter(list -> StrictJson.stored(list.json()).isArray())
                 .filter(list -> definitions.stream()
                                 .filter(other -> (other.name() + "[").startsWith(list.name() + "["))
                                 .count()

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.config;
 
+import dev.parley.coordination.config.layer.Ambiguities;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.Scalar;
+import dev.parley.coordination.config.layer.SpellingIndex;
 import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.appconfig.Ambiguities;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.Scalar;
-import dev.parley.http.appconfig.SpellingIndex;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.coordination.config.edit.EntryPaths;
+import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -11,7 +12,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.plan.EntryPaths;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.LayerPath;

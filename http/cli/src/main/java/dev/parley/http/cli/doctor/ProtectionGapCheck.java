@@ -1,7 +1,7 @@
 package dev.parley.http.cli.doctor;
 
-import dev.parley.http.appconfig.ApplicationSchema;
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.ApplicationSchema;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.message.Percent;
 import java.util.ArrayList;

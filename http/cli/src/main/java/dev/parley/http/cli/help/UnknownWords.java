@@ -1,6 +1,6 @@
 package dev.parley.http.cli.help;
 
-import dev.parley.http.Nearest;
+import dev.parley.coordination.text.Nearest;
 import dev.parley.http.cli.shared.terminal.ProgramArguments;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.NginxDirectives;
-import dev.parley.http.appconfig.ProgramForm;
-import dev.parley.http.appconfig.ReaderWarnings;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.NginxDirectives;
+import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.ReaderWarnings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

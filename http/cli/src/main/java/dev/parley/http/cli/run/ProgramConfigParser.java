@@ -1,13 +1,13 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.ConfigVariables;
-import dev.parley.http.appconfig.LayerStack;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.ProgramForm;
-import dev.parley.http.appconfig.ReaderWarnings;
-import dev.parley.http.appconfig.Scalar;
-import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.ConfigVariables;
+import dev.parley.coordination.config.layer.LayerStack;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.ReaderWarnings;
+import dev.parley.coordination.config.layer.Scalar;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.config.Spellings;

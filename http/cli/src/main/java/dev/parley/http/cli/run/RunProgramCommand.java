@@ -1,6 +1,6 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.shared.child.PosixSignals;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.BaseCommand;

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.run;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.shared.client.MissingLayers;
 import java.util.List;
 import java.util.Set;

@@ -3,9 +3,9 @@ package dev.parley.http.cli.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.config.layer.LineForms;
+import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.http.api.config.RandomChange;
-import dev.parley.http.appconfig.LineForms;
-import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.ExitCode;

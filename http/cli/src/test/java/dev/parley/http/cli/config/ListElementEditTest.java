@@ -2,7 +2,7 @@ package dev.parley.http.cli.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.parley.http.appconfig.ConfigLayer;
+import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.data.Bytes;
 import java.util.LinkedHashMap;

@@ -3,12 +3,12 @@ package dev.parley.http.cli.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerStack;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.ProfileEffect;
-import dev.parley.http.appconfig.ProgramForm;
-import dev.parley.http.appconfig.Scalar;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerStack;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.ProfileEffect;
+import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.store.data.Bytes;
 import java.io.IOException;
 import java.io.StringReader;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.appconfig.ConfigVariables;
+import dev.parley.coordination.config.layer.ConfigVariables;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.parley.http.node.config;
 
-import dev.parley.http.Nearest;
+import dev.parley.coordination.text.Nearest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerStack;
-import dev.parley.http.appconfig.MergedConfig;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerStack;
+import dev.parley.coordination.config.layer.MergedConfig;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;

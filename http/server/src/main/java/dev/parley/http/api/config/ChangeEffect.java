@@ -1,12 +1,12 @@
 package dev.parley.http.api.config;
 
 import com.google.common.collect.Iterables;
+import dev.parley.coordination.config.fleet.LiveInstances;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.ProfileEffect;
+import dev.parley.coordination.config.layer.ValueChange;
 import dev.parley.http.api.instance.FleetDirectory;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.ProfileEffect;
-import dev.parley.http.appconfig.ValueChange;
-import dev.parley.http.fleet.LiveInstances;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.store.command.ConfigCommand.ConfigChange;

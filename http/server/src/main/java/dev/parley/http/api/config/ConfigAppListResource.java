@@ -1,13 +1,13 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.StoredLayers;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.StoredLayers;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;

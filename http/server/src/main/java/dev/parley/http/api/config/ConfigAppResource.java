@@ -1,16 +1,16 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.LayerStack;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.Property;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.NameLists;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.LayerStack;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.ProgramForm;
-import dev.parley.http.appconfig.Property;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;

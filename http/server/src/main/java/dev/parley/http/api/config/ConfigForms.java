@@ -1,10 +1,10 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.appconfig.ConfigTree;
-import dev.parley.http.appconfig.LineForms;
-import dev.parley.http.appconfig.ProgramForm;
-import dev.parley.http.appconfig.PropertyNames;
-import dev.parley.http.appconfig.Scalar;
+import dev.parley.coordination.config.layer.ConfigTree;
+import dev.parley.coordination.config.layer.LineForms;
+import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.PropertyNames;
+import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Bytes;

@@ -1,5 +1,8 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -8,9 +11,6 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.secret.HistoryRedactor;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.ProgramForm;
-import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;

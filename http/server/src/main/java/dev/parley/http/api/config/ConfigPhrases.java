@@ -1,6 +1,6 @@
 package dev.parley.http.api.config;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.audit.AuditText;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Key;

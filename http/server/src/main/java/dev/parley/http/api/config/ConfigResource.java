@@ -2,6 +2,7 @@ package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.AppliedBy;
+import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ConfigChanges.Agreed;
@@ -28,7 +29,6 @@ import dev.parley.http.message.Percent;
 import dev.parley.http.message.Preferences;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.plan.ChangeSource;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose.Quorum;

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
@@ -9,7 +10,6 @@ import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.api.secret.HistoryRedactor;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;

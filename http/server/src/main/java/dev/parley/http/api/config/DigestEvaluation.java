@@ -1,9 +1,9 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.RolloutReaders;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.api.instance.SessionRead;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.Problem;

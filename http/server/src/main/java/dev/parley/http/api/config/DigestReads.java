@@ -2,6 +2,7 @@ package dev.parley.http.api.config;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.http.api.instance.InstanceReads;
 import dev.parley.http.api.instance.InstanceRegistry;
 import dev.parley.http.api.instance.SessionRead;
@@ -10,7 +11,6 @@ import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Preferences;

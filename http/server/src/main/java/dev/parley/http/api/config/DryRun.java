@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.edit.EffectCheck.Occasion;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.instance.TargetJson;
@@ -11,7 +12,6 @@ import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
-import dev.parley.http.plan.EffectCheck.Occasion;
 import dev.parley.store.access.Verb;
 import dev.parley.store.canary.TargetMarks;
 import dev.parley.store.canary.TargetRules;

@@ -1,14 +1,14 @@
 package dev.parley.http.api.config;
 
 import com.google.common.primitives.Ints;
+import dev.parley.coordination.config.layer.DeliveryCheck;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.ProfileEffect;
+import dev.parley.coordination.config.layer.RelatedEntries;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
+import dev.parley.coordination.config.layer.ValueChange;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.DeliveryCheck;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.ProfileEffect;
-import dev.parley.http.appconfig.RelatedEntries;
-import dev.parley.http.appconfig.UnrepresentableConfig;
-import dev.parley.http.appconfig.ValueChange;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.ConfigCommand.ProposeChecked;

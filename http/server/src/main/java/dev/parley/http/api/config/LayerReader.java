@@ -1,9 +1,9 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.http.api.read.ClientReplica;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.MergedConfig;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.data.Bytes;

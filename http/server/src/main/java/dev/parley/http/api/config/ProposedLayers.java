@@ -1,14 +1,14 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.fleet.ChangeTargets;
+import dev.parley.coordination.config.layer.ComparedLayers;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.ProfileEffect;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.ComparedLayers;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.ProfileEffect;
-import dev.parley.http.appconfig.UnrepresentableConfig;
-import dev.parley.http.fleet.ChangeTargets;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;

@@ -1,6 +1,7 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonObject;
@@ -10,7 +11,6 @@ import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
-import dev.parley.http.plan.ChangeSource;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.UnchangedSince;
 import dev.parley.store.data.BinaryWriter;

@@ -1,17 +1,17 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.edit.ChangeSource;
+import dev.parley.coordination.config.edit.EffectCheck;
+import dev.parley.coordination.config.edit.EffectCheck.Occasion;
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.edit.ReadableLayers;
+import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.plan.ChangeSource;
-import dev.parley.http.plan.EffectCheck;
-import dev.parley.http.plan.EffectCheck.Occasion;
-import dev.parley.http.plan.PlanWarning;
-import dev.parley.http.plan.ReadableLayers;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;

@@ -1,10 +1,10 @@
 package dev.parley.http.api.config;
 
 import com.google.common.base.Utf8;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;

@@ -1,5 +1,7 @@
 package dev.parley.http.api.instance;
 
+import dev.parley.coordination.config.fleet.Sighting;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.api.cluster.peer.InternalResource;
@@ -11,9 +13,7 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.audit.AuditClass;
-import dev.parley.http.fleet.Sighting;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;

@@ -2,10 +2,10 @@ package dev.parley.http.api.instance;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.parley.coordination.config.fleet.InstanceIdentity;
+import dev.parley.coordination.config.fleet.ProgramScope;
+import dev.parley.coordination.config.fleet.RolloutExposure;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.fleet.InstanceIdentity;
-import dev.parley.http.fleet.ProgramScope;
-import dev.parley.http.fleet.RolloutExposure;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.rollout.PathTrail;
 import java.util.List;

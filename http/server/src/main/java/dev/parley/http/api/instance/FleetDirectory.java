@@ -1,15 +1,15 @@
 package dev.parley.http.api.instance;
 
 import dev.parley.coordination.OnDemandClient;
+import dev.parley.coordination.config.fleet.LiveInstances;
+import dev.parley.coordination.config.fleet.MissingInstances;
+import dev.parley.coordination.config.fleet.Sighting;
 import dev.parley.coordination.json.JsonLimits;
 import dev.parley.coordination.tls.PeerHttp;
 import dev.parley.http.WholeAnswer;
 import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.api.cluster.peer.PeerResponse;
 import dev.parley.http.api.instance.InstanceRegistry.Roster;
-import dev.parley.http.fleet.LiveInstances;
-import dev.parley.http.fleet.MissingInstances;
-import dev.parley.http.fleet.Sighting;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.Members;

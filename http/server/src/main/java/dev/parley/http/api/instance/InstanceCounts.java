@@ -1,11 +1,11 @@
 package dev.parley.http.api.instance;
 
+import dev.parley.coordination.config.fleet.Sighting;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.instance.InstanceRegistry.Roster;
 import dev.parley.http.api.instance.InstanceStates.State;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.fleet.Sighting;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;

@@ -1,6 +1,6 @@
 package dev.parley.http.api.instance;
 
-import dev.parley.http.fleet.MissingInstances;
+import dev.parley.coordination.config.fleet.MissingInstances;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,16 +1,16 @@
 package dev.parley.http.api.instance;
 
+import dev.parley.coordination.config.fleet.InstanceIdentity;
+import dev.parley.coordination.config.fleet.InstancePoll;
+import dev.parley.coordination.config.fleet.ProgramScope;
+import dev.parley.coordination.config.fleet.RolloutExposure;
+import dev.parley.coordination.config.fleet.Sighting;
+import dev.parley.coordination.config.fleet.VersionTag;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.OwnLayers;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.fleet.InstanceIdentity;
-import dev.parley.http.fleet.InstancePoll;
-import dev.parley.http.fleet.ProgramScope;
-import dev.parley.http.fleet.RolloutExposure;
-import dev.parley.http.fleet.Sighting;
-import dev.parley.http.fleet.VersionTag;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.store.access.AccessKind;

@@ -1,16 +1,16 @@
 package dev.parley.http.api.instance;
 
 import dev.parley.coordination.config.RolloutReaders;
+import dev.parley.coordination.config.fleet.Confirmations;
+import dev.parley.coordination.config.fleet.InstanceIdentity;
+import dev.parley.coordination.config.fleet.InstancePoll;
+import dev.parley.coordination.config.fleet.ProgramScope;
+import dev.parley.coordination.config.fleet.RolloutExposure;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.secret.ReasonMask;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.fleet.Confirmations;
-import dev.parley.http.fleet.InstanceIdentity;
-import dev.parley.http.fleet.InstancePoll;
-import dev.parley.http.fleet.ProgramScope;
-import dev.parley.http.fleet.RolloutExposure;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;

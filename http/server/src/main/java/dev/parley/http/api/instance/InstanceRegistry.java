@@ -1,14 +1,14 @@
 package dev.parley.http.api.instance;
 
+import dev.parley.coordination.config.fleet.MissingInstances;
+import dev.parley.coordination.config.fleet.ProgramScope;
+import dev.parley.coordination.config.fleet.Sighting;
+import dev.parley.coordination.config.fleet.Sighting.Details;
+import dev.parley.coordination.config.fleet.Sighting.Report;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.WaitingClients;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.fleet.MissingInstances;
-import dev.parley.http.fleet.ProgramScope;
-import dev.parley.http.fleet.Sighting;
-import dev.parley.http.fleet.Sighting.Details;
-import dev.parley.http.fleet.Sighting.Report;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.store.data.CountedLimit;

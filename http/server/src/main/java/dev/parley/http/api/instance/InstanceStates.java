@@ -1,14 +1,14 @@
 package dev.parley.http.api.instance;
 
+import dev.parley.coordination.config.fleet.InstanceIdentity;
+import dev.parley.coordination.config.fleet.Sighting;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.api.read.AckReasons;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.OwnLayers;
 import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.UnrepresentableConfig;
-import dev.parley.http.fleet.InstanceIdentity;
-import dev.parley.http.fleet.Sighting;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;

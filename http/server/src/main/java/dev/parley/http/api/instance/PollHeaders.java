@@ -1,10 +1,10 @@
 package dev.parley.http.api.instance;
 
 import com.google.common.base.Splitter;
-import dev.parley.http.fleet.InstancePoll;
-import dev.parley.http.fleet.ProgramScope;
-import dev.parley.http.fleet.RestartNames;
-import dev.parley.http.fleet.VersionTag;
+import dev.parley.coordination.config.fleet.InstancePoll;
+import dev.parley.coordination.config.fleet.ProgramScope;
+import dev.parley.coordination.config.fleet.RestartNames;
+import dev.parley.coordination.config.fleet.VersionTag;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;

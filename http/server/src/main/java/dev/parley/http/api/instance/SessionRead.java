@@ -2,9 +2,9 @@ package dev.parley.http.api.instance;
 
 import com.google.common.base.Joiner;
 import dev.parley.coordination.config.RolloutReaders;
+import dev.parley.coordination.config.fleet.TargetParts;
 import dev.parley.http.api.read.ClientReplica;
 import dev.parley.http.api.read.ConfigClients;
-import dev.parley.http.fleet.TargetParts;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;

@@ -2,8 +2,8 @@ package dev.parley.http.api.instance;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.store.access.AccessKind;

@@ -1,8 +1,8 @@
 package dev.parley.http.api.kv;
 
+import dev.parley.coordination.json.StrictJson;
 import dev.parley.http.api.answer.KeyJson;
 import dev.parley.http.message.JsonObject;
-import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
@@ -141,7 +141,7 @@ public final class BulkLine {
 
     /** A put of text, without a tree. Empty for all others, good or bad. */
     private static Optional<Command> withEscapes(byte[] bytes, int start, int length) {
-        try (JsonParser json = JsonReader.FACTORY.createParser(ObjectReadContext.empty(), bytes, start, length)) {
+        try (JsonParser json = StrictJson.FACTORY.createParser(ObjectReadContext.empty(), bytes, start, length)) {
             boolean put = json.nextToken() == JsonToken.START_OBJECT
                     && "put".equals(json.nextName())
                     && json.nextToken() == JsonToken.START_OBJECT;

@@ -1,5 +1,7 @@
 package dev.parley.http.api.overview;
 
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.config.ApplicationReads;
@@ -14,8 +16,6 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;

@@ -1,11 +1,11 @@
 package dev.parley.http.api.overview;
 
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.review.ReviewEffects;
 import dev.parley.http.api.review.ReviewJson;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;

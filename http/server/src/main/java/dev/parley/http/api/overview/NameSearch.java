@@ -1,13 +1,13 @@
 package dev.parley.http.api.overview;
 
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.Property;
+import dev.parley.coordination.config.layer.PropertyNames;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.Property;
-import dev.parley.http.appconfig.PropertyNames;
-import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;

@@ -1,13 +1,13 @@
 package dev.parley.http.api.plan;
 
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.Property;
-import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.coordination.config.edit.ValueAssignment;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.Property;
+import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
-import dev.parley.http.plan.ValueAssignment;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Limits;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.parley.http.api.plan;
 
-import dev.parley.http.plan.PlanWarning;
-import dev.parley.http.plan.Promotion;
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.edit.Promotion;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.KeyRange;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.edit.LayerEditor;
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.edit.ResultChecks;
+import dev.parley.coordination.config.edit.SpellingConflicts;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.api.config.ReleaseBody;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.UnrepresentableConfig;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
-import dev.parley.http.plan.LayerEditor;
-import dev.parley.http.plan.PlanWarning;
-import dev.parley.http.plan.ResultChecks;
-import dev.parley.http.plan.SpellingConflicts;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;

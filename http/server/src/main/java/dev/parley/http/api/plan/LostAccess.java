@@ -1,9 +1,9 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.secret.HistoryRedactor;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Rights;

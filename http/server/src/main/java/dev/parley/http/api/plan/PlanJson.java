@@ -1,9 +1,9 @@
 package dev.parley.http.api.plan;
 
 import com.google.common.collect.Iterables;
+import dev.parley.coordination.config.edit.Promotion;
 import dev.parley.http.api.config.ReleaseBody;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.plan.Promotion;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.config.ProposedLayers;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.secret.HistoryRedactor;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
 import dev.parley.store.access.AccessKind;

@@ -1,12 +1,12 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.edit.Promotion;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.config.ProposedLayers;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
-import dev.parley.http.plan.PlanWarning;
-import dev.parley.http.plan.Promotion;
 import dev.parley.store.data.Limits;
 import java.util.ArrayList;
 import java.util.List;

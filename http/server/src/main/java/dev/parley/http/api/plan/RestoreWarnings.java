@@ -1,14 +1,14 @@
 package dev.parley.http.api.plan;
 
 import com.google.common.collect.Iterables;
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.edit.ResultChecks;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.config.ConfigReads;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.message.Problem;
-import dev.parley.http.plan.PlanWarning;
-import dev.parley.http.plan.ResultChecks;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;

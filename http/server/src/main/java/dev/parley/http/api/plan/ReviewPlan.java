@@ -1,5 +1,8 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.edit.ChangeSource;
+import dev.parley.coordination.config.edit.EffectCheck.Occasion;
+import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.config.ChangeEffect;
 import dev.parley.http.api.config.ProposedLayers;
@@ -12,9 +15,6 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.plan.ChangeSource;
-import dev.parley.http.plan.EffectCheck.Occasion;
-import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;

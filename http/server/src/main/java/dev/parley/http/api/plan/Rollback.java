@@ -1,13 +1,13 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.edit.ResultChecks;
 import dev.parley.http.api.config.ConfigReads;
 import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
-import dev.parley.http.plan.PlanWarning;
-import dev.parley.http.plan.ResultChecks;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;

@@ -1,12 +1,12 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.edit.ChangeSource;
+import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.http.api.config.ChangeAttempts;
 import dev.parley.http.api.config.ResultWarnings;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.plan.ChangeSource;
-import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;

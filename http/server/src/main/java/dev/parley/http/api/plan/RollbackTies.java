@@ -1,5 +1,6 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ChangeAttempts;
 import dev.parley.http.api.config.ComputedRelease;
@@ -9,7 +10,6 @@ import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
-import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.command.ConfigScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.view.ClusterState;

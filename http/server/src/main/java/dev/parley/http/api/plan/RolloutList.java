@@ -1,9 +1,9 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;

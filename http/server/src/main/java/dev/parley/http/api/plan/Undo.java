@@ -1,19 +1,19 @@
 package dev.parley.http.api.plan;
 
 import com.google.common.base.Strings;
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.layer.JsonEquality;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.config.ConfigReads;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.secret.HistoryRedactor;
-import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.config.ArchivedHistory;
 import dev.parley.store.config.ConfigHistoryItem;

@@ -1,14 +1,14 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.edit.LayerEditor;
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.layer.Ambiguities;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.config.ConfigAppListResource;
 import dev.parley.http.api.config.ProposedLayers;
-import dev.parley.http.appconfig.Ambiguities;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.plan.LayerEditor;
-import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Keyspace;

@@ -1,15 +1,15 @@
 package dev.parley.http.api.plan;
 
+import dev.parley.coordination.config.edit.EntryOrder;
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.edit.ResultChecks;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.JsonEquality;
+import dev.parley.coordination.config.layer.Precedence;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.api.config.ProposedLayers;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.secret.HistoryRedactor;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.JsonEquality;
-import dev.parley.http.appconfig.Precedence;
-import dev.parley.http.appconfig.UnrepresentableConfig;
-import dev.parley.http.plan.EntryOrder;
-import dev.parley.http.plan.PlanWarning;
-import dev.parley.http.plan.ResultChecks;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;

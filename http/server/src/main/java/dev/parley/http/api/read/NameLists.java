@@ -1,6 +1,6 @@
 package dev.parley.http.api.read;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.message.Problem;
 import java.util.Arrays;
 import java.util.List;

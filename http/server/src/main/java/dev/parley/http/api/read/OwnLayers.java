@@ -1,8 +1,8 @@
 package dev.parley.http.api.read;
 
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.StoredLayers;
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.StoredLayers;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;

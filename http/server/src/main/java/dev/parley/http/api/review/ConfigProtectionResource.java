@@ -1,5 +1,6 @@
 package dev.parley.http.api.review;
 
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
@@ -11,7 +12,6 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.AuditText;
 import dev.parley.http.message.Answer;

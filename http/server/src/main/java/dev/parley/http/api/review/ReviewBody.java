@@ -1,6 +1,7 @@
 package dev.parley.http.api.review;
 
 import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.http.api.config.ReleaseBody;
 import dev.parley.http.api.plan.ConfigRollbackResource;
 import dev.parley.http.api.rollout.RolloutBody;
@@ -10,7 +11,6 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
-import dev.parley.http.plan.ChangeSource;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.command.SchemaEdit;

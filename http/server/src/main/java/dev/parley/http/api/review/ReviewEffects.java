@@ -2,12 +2,12 @@ package dev.parley.http.api.review;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.parley.coordination.config.fleet.LiveInstances;
 import dev.parley.http.api.config.EffectDigest;
 import dev.parley.http.api.config.ProposedLayers;
 import dev.parley.http.api.instance.FleetDirectory;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.fleet.LiveInstances;
 import dev.parley.http.message.Problem;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewedChange;

@@ -1,10 +1,10 @@
 package dev.parley.http.api.rollout;
 
+import dev.parley.coordination.config.fleet.LiveInstances;
+import dev.parley.coordination.config.fleet.Sighting;
+import dev.parley.coordination.config.fleet.TargetSurvey;
 import dev.parley.http.api.instance.FleetDirectory;
 import dev.parley.http.api.instance.InstanceReads;
-import dev.parley.http.fleet.LiveInstances;
-import dev.parley.http.fleet.Sighting;
-import dev.parley.http.fleet.TargetSurvey;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;

@@ -1,9 +1,9 @@
 package dev.parley.http.api.secret;
 
+import dev.parley.coordination.config.layer.EntryLeaf;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.appconfig.EntryLeaf;
 import dev.parley.http.message.JsonReader;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;

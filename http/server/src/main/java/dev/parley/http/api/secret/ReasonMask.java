@@ -1,11 +1,11 @@
 package dev.parley.http.api.secret;
 
 import com.google.common.base.Ascii;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;

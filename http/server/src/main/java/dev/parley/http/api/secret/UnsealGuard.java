@@ -1,5 +1,8 @@
 package dev.parley.http.api.secret;
 
+import dev.parley.coordination.config.layer.EntryLeaf;
+import dev.parley.coordination.config.layer.JsonEquality;
+import dev.parley.coordination.config.layer.RelatedEntries;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.StoredSecret;
 import dev.parley.http.api.answer.Outcomes;
@@ -8,9 +11,6 @@ import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.http.appconfig.EntryLeaf;
-import dev.parley.http.appconfig.JsonEquality;
-import dev.parley.http.appconfig.RelatedEntries;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;

@@ -1,11 +1,11 @@
 package dev.parley.http.api.spring;
 
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LineForms;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.ProgramForm;
-import dev.parley.http.appconfig.PropertyNames;
-import dev.parley.http.appconfig.Scalar;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LineForms;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.PropertyNames;
+import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.store.data.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;

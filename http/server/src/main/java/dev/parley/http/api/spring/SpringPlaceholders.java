@@ -1,7 +1,7 @@
 package dev.parley.http.api.spring;
 
-import dev.parley.http.appconfig.Scalar;
-import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.coordination.config.layer.Scalar;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.store.turns.Turns;
 import java.util.HashMap;
 import java.util.List;

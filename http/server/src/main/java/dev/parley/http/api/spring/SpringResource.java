@@ -1,16 +1,16 @@
 package dev.parley.http.api.spring;
 
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.LayerStack;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.http.api.config.ApplicationLayers;
 import dev.parley.http.api.config.ApplicationReads;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Protocol;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.LayerStack;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.Scalar;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;

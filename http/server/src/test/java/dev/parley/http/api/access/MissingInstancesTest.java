@@ -3,9 +3,9 @@ package dev.parley.http.api.access;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.fleet.LiveInstances;
-import dev.parley.http.fleet.MissingInstances;
-import dev.parley.http.fleet.TargetSurvey;
+import dev.parley.coordination.config.fleet.LiveInstances;
+import dev.parley.coordination.config.fleet.MissingInstances;
+import dev.parley.coordination.config.fleet.TargetSurvey;
 import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;

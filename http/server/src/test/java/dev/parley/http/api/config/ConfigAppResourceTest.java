@@ -3,8 +3,8 @@ package dev.parley.http.api.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.http.api.settings.HttpConfig;
-import dev.parley.http.appconfig.ConfigLayer;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.data.Bytes;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.appconfig.ProgramForm;
-import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.store.data.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

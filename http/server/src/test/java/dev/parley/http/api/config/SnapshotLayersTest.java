@@ -3,9 +3,9 @@ package dev.parley.http.api.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.server.FixedReplica;
 import dev.parley.http.server.FixedView;
 import dev.parley.store.data.Bytes;

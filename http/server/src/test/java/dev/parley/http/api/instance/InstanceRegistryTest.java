@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.fleet.MissingInstances;
-import dev.parley.http.fleet.ProgramScope;
-import dev.parley.http.fleet.Sighting;
+import dev.parley.coordination.config.fleet.MissingInstances;
+import dev.parley.coordination.config.fleet.ProgramScope;
+import dev.parley.coordination.config.fleet.Sighting;
 import dev.parley.store.data.HolderAccount;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.rollout.ConfigClient;

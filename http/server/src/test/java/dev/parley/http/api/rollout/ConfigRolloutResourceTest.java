@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.fleet.LiveInstances;
-import dev.parley.http.fleet.TargetSurvey;
+import dev.parley.coordination.config.fleet.LiveInstances;
+import dev.parley.coordination.config.fleet.TargetSurvey;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.SseClient;
 import dev.parley.http.server.TestServer;

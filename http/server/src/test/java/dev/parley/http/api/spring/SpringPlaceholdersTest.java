@@ -3,8 +3,8 @@ package dev.parley.http.api.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.parley.http.appconfig.Scalar;
-import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.coordination.config.layer.Scalar;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.store.turns.Party;
 import dev.parley.store.turns.TurnDenied;
 import dev.parley.store.turns.Turns;

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.config.edit.FileValue;
 import dev.parley.http.cli.config.files.format.FileFormat;
-import dev.parley.http.plan.FileValue;
 import java.nio.file.Path;
 
 /**

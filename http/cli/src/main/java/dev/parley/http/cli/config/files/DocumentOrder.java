@@ -1,9 +1,9 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.JsonEquality;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.plan.EntryPaths;
-import dev.parley.http.plan.FileValue;
+import dev.parley.coordination.config.edit.EntryPaths;
+import dev.parley.coordination.config.edit.FileValue;
+import dev.parley.coordination.config.layer.JsonEquality;
+import dev.parley.coordination.config.layer.LayerNames;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.store.data.Key;

@@ -1,13 +1,13 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.config.edit.FileValue;
+import dev.parley.coordination.config.edit.LayerDiff;
+import dev.parley.coordination.config.edit.LayeredComparison;
+import dev.parley.coordination.config.edit.PlanRefusal;
+import dev.parley.coordination.config.edit.WantedLayer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.node.config.ConfigException;
-import dev.parley.http.plan.FileValue;
-import dev.parley.http.plan.LayerDiff;
-import dev.parley.http.plan.LayeredComparison;
-import dev.parley.http.plan.PlanRefusal;
-import dev.parley.http.plan.WantedLayer;
 import dev.parley.store.data.LayerPath;
 import java.util.List;
 import java.util.Locale;

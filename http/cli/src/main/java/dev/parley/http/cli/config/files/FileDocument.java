@@ -1,9 +1,9 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.coordination.config.edit.EntryPaths;
+import dev.parley.coordination.config.edit.FileValue;
+import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.cli.config.files.format.Diagnostics;
-import dev.parley.http.plan.EntryPaths;
-import dev.parley.http.plan.FileValue;
 import dev.parley.store.data.TextEncoding;
 import java.util.ArrayList;
 import java.util.Arrays;

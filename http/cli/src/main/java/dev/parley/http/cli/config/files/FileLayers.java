@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.cli.config.files.SpringDocuments.Active;
 import dev.parley.http.cli.config.files.format.Diagnostics;
 import dev.parley.http.node.config.ConfigException;

@@ -1,8 +1,8 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.edit.LayerDiff;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.node.config.ConfigException;
-import dev.parley.http.plan.LayerDiff;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;

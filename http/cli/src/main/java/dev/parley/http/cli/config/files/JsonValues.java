@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.config.layer.JsonEquality;
 import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.appconfig.JsonEquality;
 import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.store.data.Bytes;
 import tools.jackson.databind.JsonNode;

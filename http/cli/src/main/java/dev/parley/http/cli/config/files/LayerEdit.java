@@ -1,9 +1,9 @@
 package dev.parley.http.cli.config.files;
 
 import com.google.common.collect.Maps;
-import dev.parley.http.appconfig.Ambiguities;
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.Ambiguities;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.ControlCharacters;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.config.edit.FileValue;
+import dev.parley.coordination.config.edit.LayerDiff;
+import dev.parley.coordination.config.edit.WantedLayer;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.message.JsonObject;
-import dev.parley.http.plan.FileValue;
-import dev.parley.http.plan.LayerDiff;
-import dev.parley.http.plan.WantedLayer;
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.config.files;
 
 import com.google.common.collect.Maps;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.PropertyNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.message.Percent;
 import dev.parley.store.data.LayerPath;

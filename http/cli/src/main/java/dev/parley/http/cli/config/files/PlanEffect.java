@@ -1,12 +1,12 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.ConfigVariables;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.LineForms;
+import dev.parley.coordination.config.edit.FileValue;
+import dev.parley.coordination.config.edit.LayerDiff;
+import dev.parley.coordination.config.layer.ConfigVariables;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.LineForms;
 import dev.parley.http.cli.shared.client.NodeWarnings;
 import dev.parley.http.cli.shared.client.Targets;
-import dev.parley.http.plan.FileValue;
-import dev.parley.http.plan.LayerDiff;
 import dev.parley.store.data.ControlCharacters;
 import java.util.ArrayList;
 import java.util.HashSet;

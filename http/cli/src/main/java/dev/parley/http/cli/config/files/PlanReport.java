@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.plan.LayerDiff.Item;
-import dev.parley.http.plan.LayerDiff.Kind;
+import dev.parley.coordination.config.edit.LayerDiff.Item;
+import dev.parley.coordination.config.edit.LayerDiff.Kind;
 import dev.parley.store.data.Texts;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.config.edit.FileValue;
+import dev.parley.coordination.config.edit.LayerDiff.Item;
+import dev.parley.coordination.config.layer.EntryLeaf;
 import dev.parley.coordination.secret.SealedText;
-import dev.parley.http.appconfig.EntryLeaf;
-import dev.parley.http.plan.FileValue;
-import dev.parley.http.plan.LayerDiff.Item;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.plan.LayerDiff;
+import dev.parley.coordination.config.edit.LayerDiff;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.List;

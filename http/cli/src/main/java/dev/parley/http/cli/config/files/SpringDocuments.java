@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config.files;
 
 import com.google.common.base.CharMatcher;
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.config.files.format.Diagnostics;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import dev.parley.store.data.Texts;

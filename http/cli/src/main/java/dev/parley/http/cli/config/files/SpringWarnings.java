@@ -1,11 +1,11 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.NumberKeys;
-import dev.parley.http.appconfig.PropertyNames;
-import dev.parley.http.plan.EntryPaths;
-import dev.parley.http.plan.FileValue;
-import dev.parley.http.plan.LayerDiff;
+import dev.parley.coordination.config.edit.EntryPaths;
+import dev.parley.coordination.config.edit.FileValue;
+import dev.parley.coordination.config.edit.LayerDiff;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.NumberKeys;
+import dev.parley.coordination.config.layer.PropertyNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

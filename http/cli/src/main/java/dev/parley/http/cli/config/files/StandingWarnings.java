@@ -1,10 +1,10 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.ConfigLayer;
-import dev.parley.http.appconfig.DeliveryCheck;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.MergedConfig;
-import dev.parley.http.appconfig.UnrepresentableConfig;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.DeliveryCheck;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.ControlCharacters;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.config.files.format.EnvReference;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.appconfig.JsonEquality;
-import dev.parley.http.appconfig.PropertyNames;
+import dev.parley.coordination.config.layer.JsonEquality;
+import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.store.data.Texts;
 import java.util.HashMap;
 import java.util.List;

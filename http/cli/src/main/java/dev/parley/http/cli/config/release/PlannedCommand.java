@@ -1,6 +1,6 @@
 package dev.parley.http.cli.config.release;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.config.files.Obstacle;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;

@@ -2,10 +2,10 @@ package dev.parley.http.cli.moving.consul;
 
 import static dev.parley.http.cli.moving.consul.ConsulDocuments.PROPERTIES_FILE;
 
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.LineForms;
-import dev.parley.http.appconfig.PropertyNames;
-import dev.parley.http.appconfig.Scalar;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.LineForms;
+import dev.parley.coordination.config.layer.PropertyNames;
+import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.http.cli.config.files.ConfigFile;
 import dev.parley.http.cli.config.files.FileLayers;
 import dev.parley.http.cli.config.files.format.FileFormat;

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.moving.consul;
 
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

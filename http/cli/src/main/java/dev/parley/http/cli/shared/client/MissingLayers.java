@@ -1,7 +1,7 @@
 package dev.parley.http.cli.shared.client;
 
 import com.google.common.base.Splitter;
-import dev.parley.http.appconfig.LayerNames;
+import dev.parley.coordination.config.layer.LayerNames;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package dev.parley.http.cli.shared.client;
 
 import com.google.common.collect.Streams;
-import dev.parley.http.appconfig.LayerNames;
-import dev.parley.http.appconfig.NumberKeys;
+import dev.parley.coordination.config.edit.PlanWarning;
+import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.NumberKeys;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.plan.PlanWarning;
 import dev.parley.store.data.ControlCharacters;
 import java.util.List;
 import java.util.stream.Stream;

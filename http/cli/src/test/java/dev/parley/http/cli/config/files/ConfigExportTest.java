@@ -3,11 +3,11 @@ package dev.parley.http.cli.config.files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.config.edit.EntryPaths;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.ExitCode;
-import dev.parley.http.plan.EntryPaths;
 import dev.parley.http.server.TestServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.config.edit.EntryPaths;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
-import dev.parley.http.plan.EntryPaths;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;

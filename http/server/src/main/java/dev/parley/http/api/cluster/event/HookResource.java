@@ -1,12 +1,13 @@
 package dev.parley.http.api.cluster.event;
 
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.hook.HookTarget;
 import dev.parley.coordination.hook.HookUrls;
 import dev.parley.coordination.outgoing.AddressRule;
 import dev.parley.coordination.outgoing.Egress;
 import dev.parley.coordination.secret.StoredCredential;
-import dev.parley.http.Nearest;
+import dev.parley.coordination.text.Nearest;
 import dev.parley.http.api.answer.HookAnswers;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
@@ -18,7 +19,6 @@ import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.api.secret.CredentialSealer;
-import dev.parley.http.appconfig.LayerNames;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;

@@ -1,9 +1,9 @@
 package dev.parley.http.cli.config.files.format;
 
+import dev.parley.coordination.config.edit.FileValue;
 import dev.parley.coordination.text.UserText;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.InvisibleCharacters;
-import dev.parley.http.plan.FileValue;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.parley.http.cli.config.files.format;
 
 import dev.parley.coordination.json.ExactNumbers;
 import dev.parley.coordination.json.JsonLimits;
-import dev.parley.http.message.ParserMessage;
+import dev.parley.coordination.json.ParserMessage;
 import java.util.List;
 import java.util.function.Function;
 import tools.jackson.core.JacksonException;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.appconfig.ConfigTree;
-import dev.parley.http.appconfig.LineForms;
-import dev.parley.http.appconfig.Scalar;
+import dev.parley.coordination.config.layer.ConfigTree;
+import dev.parley.coordination.config.layer.LineForms;
+import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.http.cli.config.files.RandomValues;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.store.data.Bytes;

@@ -1,0 +1,209 @@
+package dev.parley.coordination.config.edit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.base.Splitter;
+import dev.parley.coordination.config.edit.EffectCheck.Occasion;
+import dev.parley.coordination.config.edit.ReadableLayers.Gap;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.MapView;
+import dev.parley.store.data.Version;
+import dev.parley.store.view.ConfigEntry;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Entries are written as {@code path=json}, separated by semicolons. A path without a value is a deletion. */
+final class EffectCheckTest {
+    private final NavigableMap<Key, Version.Live> stored = new TreeMap<>();
+    private int scans;
+    private int failingScan = -1;
+    private Optional<Gap> gap = Optional.empty();
+
+    private static List<ConfigChange> parse(String entries) {
+        return Splitter.on("; ")
+                .splitToStream(entries)
+                .map(Splitter.on('=')::splitToList)
+                .map(parts -> new ConfigChange(
+                        Key.of(parts.getFirst()),
+                        parts.stream().skip(1).findFirst().map(json -> Bytes.utf8(json.replace('\'', '"')))))
+                .toList();
+    }
+
+    private void store(String entries) {
+        for (ConfigChange change : parse(entries)) {
+            Bytes value = new ConfigEntry(1, "n1", "", change.json().orElseThrow()).encode();
+            stored.put(change.path(), new Version.Live(1, 1, 1, 0, "", value));
+        }
+    }
+
+    private void scan(KeyRange range, MapView.Visitor visitor) {
+        if (scans++ == failingScan) {
+            throw new IllegalStateException("the table is damaged");
+        }
+        for (Map.Entry<Key, Version.Live> entry : range.start().size() == 0
+                ? stored.entrySet()
+                : stored.tailMap(new Key(range.start())).entrySet()) {
+            if (!range.contains(entry.getKey()) || !visitor.visit(entry.getKey(), entry.getValue())) {
+                return;
+            }
+        }
+    }
+
+    private List<PlanWarning> check(String changes, ChangeSource source, Occasion occasion) {
+        scans = 0;
+        var layers = new ReadableLayers(this::scan, range -> true);
+        List<PlanWarning> warnings =
+                new EffectCheck(layers, parse(changes), source, occasion, (merged, merge) -> merge.run()).warnings();
+        gap = layers.gap();
+        return warnings;
+    }
+
+    private List<PlanWarning> write(String changes) {
+        return check(changes, ChangeSource.ENTRIES, Occasion.WRITE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        shop/prod/hosts=['A1','B1','C1']              | shop/prod/hosts[1]='X1'              | DROPS_VALUES   | shop/prod/hosts[0], shop/prod/hosts[2],
+        shop/_base/hosts=['A1','B1']                  | shop/prod/hosts[0]='X1'              | DROPS_VALUES   | shop/_base/hosts[1],
+        shop/_base/hosts=['A1','B1']                  | application/prod/hosts[1]='X1'       | DROPS_VALUES   | shop/_base/hosts[0],
+        shop/_base/my-hosts=['A1','B1']               | shop/prod/myHosts[1]='X1'            | DROPS_VALUES   | shop/_base/my-hosts[0],
+        shop/_base/s=[{'url':'A1','key':'B1'}]        | shop/prod/s[0].key='parley-sealed:1' | DROPS_VALUES   | shop/_base/s[0].url,
+        shop/_base/s=[{'u':1,'k':1},{'k':1}]          | shop/prod/s[0].k=2; shop/prod/s[1].k=2 | DROPS_VALUES | shop/_base/s[0].u,
+        shop/_base/proxy='A1'                         | shop/prod/proxy/host='X1'            | DROPS_VALUES   | shop/_base/proxy in JSON
+        shop/_base/h[0]=1; shop/_base/h[1]=1; shop/prod/h[0]=2 | shop/prod/h[3]=2            | DROPS_VALUES   | brings back shop/_base/h[1],
+        shop/_schema={'x-profiles':['prod,eu']}; shop/prod/h=[1,2] | shop/eu/h[1]=3          | DROPS_VALUES   | shop/prod/h[0],
+        shop/prod/version='1.9'                       | shop/prod/version=1.10               | CHANGES_TYPE   | shop/prod/version from text to a number
+        shop/prod/db={'pool':20}                      | shop/prod/db.pool='X1'               | CHANGES_TYPE   | shop/prod/db.pool from a number to text
+        shop/prod/db={'pool':20}                      | shop/prod/db=20                      | CHANGES_TYPE   | shop/prod/db from a section to a number
+        shop/prod/v=['1.8','1.9']                     | shop/prod/v=['1.8',1.10]             | CHANGES_TYPE   | shop/prod/v[1] from text to a number
+        shop/_base/on=true                            | shop/prod/on='false'                 | CHANGES_TYPE   | from an inherited boolean to text
+        shop/_base/on=true; shop/prod/on=null         | shop/prod/on='false'                 | CHANGES_TYPE   | from an inherited boolean to text
+        shop/prod/x=1                                 | /shop/prod/x=2                       | MISSES_SERVICE | did you mean shop/prod/x?
+        shop/prod/x=1                                 | shop//x=2                            | MISSES_SERVICE | did you mean shop/prod/x?
+        shop/prod/x=1                                 | shop//y=2                            | MISSES_SERVICE | did you mean shop/<environment>/y?
+        shop/prod/x=1                                 | shop//prod/x=2                       | MISSES_SERVICE | did you mean shop/prod/x?
+        shop/eu/x=1                                   | shop/eu//x=2                         | MISSES_SERVICE | did you mean shop/eu/x?
+        shop/prod/y=1                                 | shop/prod/x/=2                       | MISSES_SERVICE | did you mean shop/prod/x?
+        shop/prod/x=1                                 | shop/prod/x =2                       | MISSES_SERVICE | did you mean shop/prod/x?
+        shop/_base/x=1                                | shop/eu={'x':2}                      | MISSES_SERVICE | did you mean shop/eu/<name>?
+        shop/_base/x=1                                | shop/prod/={'x':2}                   | MISSES_SERVICE | did you mean shop/prod/<name>?
+        shop/_base/db/pool=1                          | shop/db/pool=2                       | MISSES_SERVICE | did you mean shop/_base/db/pool?
+        shop/prod/x=1                                 | /shop/prod/x                         | MISSES_SERVICE | did you mean shop/prod/x?
+        shop/prod/db/pool=1                           | shop/prod/db.pool                    | MISSES_SERVICE | the entry shop/prod/db/pool defines
+        shop/prod/x=1                                 | shop/prdo/x=2                        | UNKNOWN_PROFILE | did you mean prod?
+        """)
+    void aDoubtfulChangeGetsOneWarningWithoutValues(
+            String entries, String changes, PlanWarning.Type type, String part) {
+        store(entries);
+        for (Occasion occasion : Occasion.values()) {
+            List<PlanWarning> warnings = check(changes, ChangeSource.ENTRIES, occasion).stream()
+                    .filter(warning -> PlanWarning.Type.isDoubt(warning.type().text()))
+                    .toList();
+
+            assertEquals(List.of(type), warnings.stream().map(PlanWarning::type).toList(), warnings::toString);
+            String message = warnings.getFirst().message();
+            assertTrue(message.contains(part), message);
+            assertFalse(message.matches(".*([ABCX]1|1\\.|20|false|sealed).*"), message);
+            assertEquals(Optional.empty(), gap);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        ENTRIES | shop/_base/hosts=['a','b','c']             | shop/prod/hosts=['x']
+        ENTRIES | shop/_base/hosts=['a','b','c']             | shop/prod/hosts[0]='x'; shop/prod/hosts[1]='y'
+        FILES   | shop/_base/hosts=['a','b','c']             | shop/prod/hosts[0]='x'
+        FILES   | shop/_base/s=[{'u':1,'k':1},{'k':1}]       | shop/prod/s[0].k=2
+        ENTRIES | shop/_base/s=[{'u':1,'k':1}]               | shop/prod/s[0]={'k':2}
+        ENTRIES | shop/prod/h[0]=1; shop/prod/h[1]=2         | shop/prod/h[2]=3
+        ENTRIES | shop/prod/h[0]=1; shop/prod/h[1]=2         | shop/prod/h[1]
+        ENTRIES | shop/_base/h=[]                            | shop/prod/h[0]=1
+        ENTRIES | shop/_base/pages[404]='a'                  | shop/prod/pages[503]='b'
+        ENTRIES | shop/prod/db={'pool':1,'host':'a'}         | shop/prod/db={'pool':2}
+        ENTRIES | shop/_base/tls={'key':'a'}                 | shop/prod/tls=false
+        ENTRIES | shop/_base/proxy='a'                       | shop/prod/proxy={'host':'b'}
+        FILES   | shop/_base/proxy='a'                       | shop/prod/proxy/host='b'
+        ENTRIES | shop/prod/level/org.shop='a'               | shop/prod/level/org='b'
+        ENTRIES | shop/prod/ratio=1                          | shop/prod/ratio=1.5
+        ENTRIES | shop/prod/pin=1234                         | shop/prod/pin='parley-sealed:1'
+        ENTRIES | shop/prod/pin='parley-sealed:1'            | shop/prod/pin=1234
+        ENTRIES | shop/prod/pool=null                        | shop/prod/pool=20
+        ENTRIES | shop/prod/pool=20                          | shop/prod/pool=null
+        ENTRIES | shop/prod/mixed=[1,'a']                    | shop/prod/mixed=['a',1]
+        ENTRIES | shop/_base/pool=20                         | shop/prod/pool='30'
+        ENTRIES | shop/_base/on=true; shop/prod/on='false'   | shop/prod/on=false
+        ENTRIES | shop/prod/db/pool='a'; shop/prod/db.pool=1 | shop/prod/db.pool
+        STORED  | shop/prod/pool=20                          | shop/prod/pool='many'
+        ENTRIES | features/search/enabled=true               | features/checkout={'enabled':true}
+        ENTRIES | db/replica/host='a'                        | db/host='b'
+        ENTRIES | shop/prod/x=1                              | /features/checkout=true
+        ENTRIES | shop/prod/x=1                              | databases/prod={'host':'a'}
+        ENTRIES | shop/prod/x=1                              | proxy/routes/http://a=1
+        ENTRIES | shop/_base/x=1                             | shop/_schema={'type':'object'}
+        ENTRIES | shop/_base/x=1                             | shop/eu/x=2
+        FILES   | shop/_base/x=1                             | shop/_base/prompt =2
+        ENTRIES | shop/_base/x=1                             | shop/prod/x
+        ENTRIES | shop/prod/x=1; /shop/prod/x=2              | /shop/prod/x
+        ENTRIES | shop/prod/key='parley-sealed:1'            | shop/prod/key
+        """)
+    void anOrdinaryChangeGetsNoWarning(ChangeSource source, String entries, String changes) {
+        store(entries);
+
+        assertEquals(List.of(), check(changes, source, Occasion.WRITE));
+        assertEquals(List.of(), check(changes, source, Occasion.DRY_RUN));
+        assertEquals(Optional.empty(), gap);
+    }
+
+    @Test
+    void aWriteToASharedLayerReadsABoundedNumberOfServices() {
+        store("application/_base/level=1; application/prod/level=1");
+        for (int i = 0; i < 5_000; i++) {
+            store("s" + i + "/_base/hosts=[1,2]");
+        }
+        store("zoo/_base/on=true");
+
+        for (String change :
+                List.of("application/_base/level=2", "application/prod/level=2", "application/_base/new=1")) {
+            assertEquals(List.of(), write(change));
+            assertEquals(1, scans, change);
+        }
+        assertEquals(List.of(), write("application/prod/new=1"));
+        assertTrue(scans < 100, () -> scans + " scans");
+        assertEquals(
+                PlanWarning.Type.DROPS_VALUES,
+                write("application/prod/hosts[1]=3").getFirst().type());
+        assertTrue(scans < 2_100, () -> scans + " scans");
+        assertEquals(Optional.of(Gap.LIMIT), gap);
+
+        assertEquals(
+                1,
+                check("application/prod/on='no'", ChangeSource.ENTRIES, Occasion.DRY_RUN)
+                        .size());
+        assertEquals(Optional.empty(), gap);
+    }
+
+    @Test
+    void aFailureOfAnyReadLeavesAGapAndTheOtherWarnings() {
+        store("shop/_base/hosts=[1,2]; shop/prod/pool=1");
+        String changes = "shop/prod/hosts[1]=3; shop/eu/pool=1; /shop/prod/pool=2";
+        assertEquals(2, write(changes).size());
+
+        int all = scans;
+        for (failingScan = 0; failingScan < all; failingScan++) {
+            assertFalse(write(changes).isEmpty());
+            assertEquals(Optional.of(Gap.LIMIT), gap);
+        }
+    }
+}
