@@ -37,7 +37,7 @@ record DocumentedSecrets(Path folder) {
         String pki = home.resolve("pki").toString();
         StandIn.write(home.resolve("parley/parley"), "printf '%s\\n' \"$@\"\n");
         StandIn.write(home.resolve("bin/kubectl"), KUBECTL);
-        String create = commands.substring(0, commands.indexOf("openssl"));
+        String create = commands.substring(0, commands.indexOf("kubectl"));
         String[] arguments = StandIn.run(List.of("bash", "-euc", create), home, List.of(), Map.of()).stream()
                 .map(word -> word.equals("pki") ? pki : word)
                 .toArray(String[]::new);
