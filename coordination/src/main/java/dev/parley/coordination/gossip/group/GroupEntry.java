@@ -11,8 +11,9 @@ import dev.parley.store.data.Malformed;
  * @param term of several nodes that speak of a member the highest term counts, then the greater node name: who takes a
  *     member over from another node takes the next term
  * @param user whose member it is; empty when nobody said
+ * @param ttlMillis how long a renewal lasts; 0 if the member has only connections, or if its node is of version 1.5
  */
-record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, Kind kind, String user) {
+record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, Kind kind, String user, int ttlMillis) {
     /** Sent by ordinal. */
     enum Kind {
         /** The member stays while it renews, and a higher term replaces this entry. */
@@ -43,10 +44,14 @@ record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, Kind ki
     }
 
     GroupEntry with(long newTerm, Kind newKind) {
-        return new GroupEntry(name, data, joinedAtMillis, newTerm, newKind, user);
+        return new GroupEntry(name, data, joinedAtMillis, newTerm, newKind, user, ttlMillis);
     }
 
-    /** Writes everything but the exact kind, which {@link GroupMessage} adds. */
+    GroupEntry withTtl(int millis) {
+        return new GroupEntry(name, data, joinedAtMillis, term, kind, user, millis);
+    }
+
+    /** Writes everything but the exact kind and the time to live, which {@link GroupMessage} adds. */
     void writeTo(BinaryWriter out) {
         out.text(name.group())
                 .text(name.member())
@@ -74,7 +79,8 @@ record GroupEntry(Name name, Bytes data, long joinedAtMillis, long term, Kind ki
                 joinedAt,
                 term,
                 (flags & LEFT) != 0 ? Kind.FAREWELL : Kind.RENEWED,
-                (flags & HAS_USER) == 0 ? "" : in.text());
+                (flags & HAS_USER) == 0 ? "" : in.text(),
+                0);
     }
 
     /** What it costs to send it. */

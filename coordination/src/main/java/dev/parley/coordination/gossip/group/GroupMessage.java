@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What nodes tell each other about the members that joined through them. The kinds of entries and the successors are encoded last.
+ * What nodes tell each other about the members that joined through them. The kinds of entries and the successors follow the entries.
+ * The times to live come last, where version 1.5 ignores them.
  */
 sealed interface GroupMessage {
     int ENTRIES_MAX = 65_536;
@@ -39,6 +40,7 @@ sealed interface GroupMessage {
                 out.u8(1).i64(version).flag(first).flag(last).i32(entries.size());
                 entries.forEach(entry -> entry.writeTo(out));
                 entries.forEach(entry -> out.u8(entry.kind().ordinal()));
+                entries.forEach(entry -> out.i32(entry.ttlMillis()));
             }
             case Change(
                     long version,
@@ -53,6 +55,7 @@ sealed interface GroupMessage {
                 out.i32(successors.size());
                 successors.forEach(
                         next -> out.text(next.node()).uuid(next.incarnation()).i64(next.version()));
+                entries.forEach(entry -> out.i32(entry.ttlMillis()));
             }
             case Newest(long version) -> out.u8(3).i64(version);
             case Ask() -> out.u8(4);
@@ -65,7 +68,7 @@ sealed interface GroupMessage {
     static GroupMessage decode(Bytes content) {
         BinaryReader in = new BinaryReader(content);
         return switch (in.u8()) {
-            case 1 -> new Whole(in.i64(), in.flag(), in.flag(), withKinds(entries(in), in));
+            case 1 -> new Whole(in.i64(), in.flag(), in.flag(), withTtls(withKinds(entries(in), in), in));
             case 2 -> change(in);
             case 3 -> new Newest(in.i64());
             case 4 -> new Ask();
@@ -78,11 +81,15 @@ sealed interface GroupMessage {
         long version = in.i64();
         List<GroupEntry> entries = entries(in);
         List<GroupEntry.Name> gone = in.list(ENTRIES_MAX, () -> new GroupEntry.Name(in.text(), in.text()));
-        return new Change(
-                version,
-                withKinds(entries, in),
-                gone,
-                in.list(ENTRIES_MAX, () -> new Successor(in.text(), in.uuid(), in.i64())));
+        List<GroupEntry> exact = withKinds(entries, in);
+        List<Successor> successors = in.list(ENTRIES_MAX, () -> new Successor(in.text(), in.uuid(), in.i64()));
+        return new Change(version, withTtls(exact, in), gone, successors);
+    }
+
+    private static List<GroupEntry> withTtls(List<GroupEntry> entries, BinaryReader in) {
+        return in.isAtEnd()
+                ? entries
+                : entries.stream().map(entry -> entry.withTtl(in.i32())).toList();
     }
 
     private static List<GroupEntry> entries(BinaryReader in) {

@@ -125,7 +125,7 @@ final class GroupState {
 
     /** Returns why a member cannot join or renew here. A renewal that takes no further room is never refused. */
     Optional<Shortage> shortage(Name name, String user, Bytes data, Claimant claimant) {
-        int bytes = new GroupEntry(name, data, 0, 0, Kind.RENEWED, user).bytes();
+        int bytes = new GroupEntry(name, data, 0, 0, Kind.RENEWED, user, 0).bytes();
         if (!claimant.user().isEmpty()) {
             Own before = own.get(name);
             return before != null && before.endNanos().isPresent()
@@ -194,8 +194,16 @@ final class GroupState {
     /**
      * @param user whose member it is, unless it is there and belongs to somebody
      * @param endNanos when it ends unless it is kept alive; empty: when it leaves as often as it joined
+     * @param ttlMillis the time to live that ends then, or 0
      */
-    Outcome join(String group, String member, String user, Bytes data, OptionalLong endNanos, long nowMillis) {
+    Outcome join(
+            String group,
+            String member,
+            String user,
+            Bytes data,
+            OptionalLong endNanos,
+            int ttlMillis,
+            long nowMillis) {
         Name name = new Name(group, member);
         Optional<Own> before =
                 Optional.ofNullable(own.get(name)).filter(mine -> !mine.entry().left());
@@ -212,7 +220,10 @@ final class GroupState {
         long joinedAt = there.map(GroupMember::joinedAtMillis).orElse(nowMillis);
         String owner = ownerAfterJoin(there.map(GroupMember::user).orElse(""), user);
         Kind kind = connections.containsKey(name) ? Kind.CONNECTED : Kind.RENEWED;
-        GroupEntry entry = new GroupEntry(name, data, joinedAt, term, kind, owner);
+        int ttl = endNanos.isPresent()
+                ? ttlMillis
+                : there.map(GroupMember::ttlMillis).orElse(0);
+        GroupEntry entry = new GroupEntry(name, data, joinedAt, term, kind, owner, ttl);
         keep(new Own(
                 entry,
                 endNanos.isPresent() ? endNanos : before.map(Own::endNanos).orElse(endNanos)));
@@ -260,7 +271,7 @@ final class GroupState {
             boolean joinedHere = own.containsKey(name) && !own.get(name).entry().left();
             return joinedHere && giveUp(name) ? changed(List.of(), List.of(name), Set.of(name)) : nothing();
         }
-        GroupEntry gone = new GroupEntry(name, Bytes.EMPTY, 0, highestTerm(name) + 1, Kind.REMOVED, "");
+        GroupEntry gone = new GroupEntry(name, Bytes.EMPTY, 0, highestTerm(name) + 1, Kind.REMOVED, "", 0);
         keep(new Own(gone, OptionalLong.empty()));
         return changed(List.of(gone), List.of(), Set.of(name));
     }
@@ -456,7 +467,8 @@ final class GroupState {
                 Comparator.<Claim>comparingLong(claim -> claim.entry().term()).thenComparing(Claim::node);
 
         GroupMember member() {
-            return new GroupMember(entry.name().member(), node, entry.data(), entry.joinedAtMillis(), entry.user());
+            return new GroupMember(
+                    entry.name().member(), node, entry.data(), entry.joinedAtMillis(), entry.user(), entry.ttlMillis());
         }
     }
 

@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Groups: who is in which, as this node sees it, and messages to all in one. Answers from what this node knows, without
- * asking anybody; only {@link #leave} waits for the other nodes. Any thread.
+ * asking anybody; only {@link #leave} and {@link #renew} wait for the other nodes. Any thread.
  */
 public final class Groups implements PeerService, AutoCloseable {
     /** Its number on the links. */
@@ -46,6 +46,11 @@ public final class Groups implements PeerService, AutoCloseable {
 
     /** Of a message to a group, in JSON. */
     public static final int MESSAGE_BYTES_MAX = 64 << 10;
+
+    private static final Duration TTL_DEFAULT = Duration.ofSeconds(30);
+
+    /** Well below the shortest time to live, so that a silent peer does not let a member expire while its renewal waits. */
+    private static final Duration RENEWAL_WAIT_MAX = Duration.ofMillis(250);
 
     private static final int PART_BYTES_MAX = 256 << 10;
     private static final long LOOK_EVERY_NANOS = 50_000_000;
@@ -96,7 +101,7 @@ public final class Groups implements PeerService, AutoCloseable {
 
     /** Joins until the membership is closed, or this process ends. The same member may join again, and leaves as often. */
     public Membership join(String group, String member, Bytes data) {
-        settle(() -> state.join(group, member, "", data, OptionalLong.empty(), epochMillis.getAsLong()));
+        settle(() -> state.join(group, member, "", data, OptionalLong.empty(), 0, epochMillis.getAsLong()));
         AtomicBoolean left = new AtomicBoolean();
         return () -> {
             if (left.compareAndSet(false, true)) {
@@ -132,12 +137,41 @@ public final class Groups implements PeerService, AutoCloseable {
         record Refused(Shortage shortage) implements Kept {}
     }
 
+    /** What a client sends to join or to stay. A member keeps what the client leaves out. */
+    public record Renewal(Optional<Bytes> data, Optional<Duration> ttl) {}
+
+    /**
+     * Joins or stays, whichever node the member used before.
+     *
+     * @param user as for {@link #keepAlive}
+     * @param checkOwner gets the member's owner, if it has one, and throws to refuse the renewal
+     */
+    public Kept renew(
+            String group, String member, String user, Renewal renewal, Claimant claimant, Consumer<String> checkOwner) {
+        boolean isComplete = renewal.data().isPresent() && renewal.ttl().isPresent();
+        if (!isComplete) {
+            // What the member last told another node may still be on its way here.
+            barrier.await(RENEWAL_WAIT_MAX);
+        }
+        userOf(group, member).ifPresent(checkOwner);
+        return lock.get(() -> {
+            Optional<GroupMember> before = state.find(group, member);
+            Bytes data = renewal.data().or(() -> before.map(GroupMember::data)).orElse(Bytes.EMPTY);
+            Duration ttl = renewal.ttl()
+                    .or(() -> before.map(GroupMember::ttlMillis)
+                            .filter(millis -> millis > 0)
+                            .map(Duration::ofMillis))
+                    .orElse(TTL_DEFAULT);
+            return keepAlive(group, member, user, data, ttl, claimant);
+        });
+    }
+
     /**
      * Joins, or stays, for {@code ttl} from now on.
      *
      * @param user whose member it is when it joins; empty when nobody said
      */
-    public Kept keepAlive(String group, String member, String user, Bytes data, Duration ttl, Claimant claimant) {
+    Kept keepAlive(String group, String member, String user, Bytes data, Duration ttl, Claimant claimant) {
         return lock.get(() -> {
             boolean known = state.find(group, member).isPresent();
             Optional<Shortage> shortage = state.shortage(new GroupEntry.Name(group, member), user, data, claimant);
@@ -146,7 +180,14 @@ public final class Groups implements PeerService, AutoCloseable {
             }
             boolean isKeeperPolling = state.expires();
             long end = nanos.getAsLong() + ttl.toNanos();
-            settle(() -> state.join(group, member, user, data, OptionalLong.of(end), epochMillis.getAsLong()));
+            settle(() -> state.join(
+                    group,
+                    member,
+                    user,
+                    data,
+                    OptionalLong.of(end),
+                    Math.toIntExact(ttl.toMillis()),
+                    epochMillis.getAsLong()));
             if (!isKeeperPolling) {
                 LockSupport.unpark(keeper);
             }

@@ -48,8 +48,12 @@ final class PeerBarrier implements PeerService {
 
     /** Returns when every reachable peer has replied, or after a timeout. */
     void await() {
+        await(TIMEOUT);
+    }
+
+    void await(Duration timeout) {
         long id = lastId.incrementAndGet();
-        long deadline = nanos.getAsLong() + TIMEOUT.toNanos();
+        long deadline = nanos.getAsLong() + timeout.toNanos();
         var round = new Round(ConcurrentHashMap.newKeySet(), new CountDownLatch(1));
         round.pending().addAll(participants);
         rounds.put(id, round);

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +19,7 @@ class GroupStateTest {
     private static final UUID LIFE = new UUID(1, 1);
 
     private static GroupState.Outcome join(GroupState state, String member) {
-        return state.join("g", member, "", Bytes.EMPTY, OptionalLong.empty(), 0);
+        return state.join("g", member, "", Bytes.EMPTY, OptionalLong.empty(), 0, 0);
     }
 
     private static GroupMessage.Whole whole(GroupState state) {
@@ -63,8 +65,8 @@ class GroupStateTest {
 
     @Test
     void messagesComeOutOfTheirCodecAsTheyWentIn() {
-        GroupEntry entry =
-                new GroupEntry(new GroupEntry.Name("g", "m"), Bytes.utf8("{}"), 5, 6, GroupEntry.Kind.REMOVED, "ann");
+        GroupEntry entry = new GroupEntry(
+                new GroupEntry.Name("g", "m"), Bytes.utf8("{}"), 5, 6, GroupEntry.Kind.REMOVED, "ann", 9_000);
         for (GroupMessage message : List.of(
                 new GroupMessage.Whole(1, true, false, List.of(entry)),
                 new GroupMessage.Change(
@@ -73,6 +75,20 @@ class GroupStateTest {
                 new GroupMessage.Ask(),
                 new GroupMessage.Broadcast("g", Bytes.utf8("x")))) {
             assertEquals(message, GroupMessage.decode(message.encode()));
+        }
+    }
+
+    @Test
+    void aMessageOfVersion15HasNoTimesToLive() {
+        var entry = new GroupEntry(
+                new GroupEntry.Name("g", "m"), Bytes.utf8("{}"), 5, 6, GroupEntry.Kind.RENEWED, "", 9_000);
+        List<Function<GroupEntry, GroupMessage>> forms = List.of(
+                each -> new GroupMessage.Whole(1, true, true, List.of(each)),
+                each -> new GroupMessage.Change(2, List.of(each), List.of(), List.of()));
+        for (Function<GroupEntry, GroupMessage> form : forms) {
+            byte[] bytes = form.apply(entry).encode().toArray();
+            Bytes older = Bytes.wrap(Arrays.copyOf(bytes, bytes.length - Integer.BYTES));
+            assertEquals(form.apply(entry.withTtl(0)), GroupMessage.decode(older));
         }
     }
 
@@ -89,7 +105,8 @@ class GroupStateTest {
             GroupState.Outcome outcome =
                     switch (what) {
                         case 0 ->
-                            states.get(who).join("g", member, "", Bytes.utf8("" + step), OptionalLong.of(step + 40), 0);
+                            states.get(who)
+                                    .join("g", member, "", Bytes.utf8("" + step), OptionalLong.of(step + 40), 0, 0);
                         case 1 -> states.get(who).leave("g", member);
                         case 2 -> states.get(who).expire(step);
                         default -> join(states.get(who), member);
@@ -134,10 +151,10 @@ class GroupStateTest {
     void onlyTheLatestDeadlineOfAMemberCounts(long start) {
         GroupState state = new GroupState("n1");
         for (String member : List.of("a", "b", "held", "renewed")) {
-            state.join("g", member, "", Bytes.EMPTY, OptionalLong.of(start + 10), 0);
+            state.join("g", member, "", Bytes.EMPTY, OptionalLong.of(start + 10), 0, 0);
         }
         join(state, "held");
-        state.join("g", "renewed", "", Bytes.EMPTY, OptionalLong.of(start + 20), 0);
+        state.join("g", "renewed", "", Bytes.EMPTY, OptionalLong.of(start + 20), 0, 0);
 
         state.expire(start + 9);
         assertEquals(4, state.ownCount());

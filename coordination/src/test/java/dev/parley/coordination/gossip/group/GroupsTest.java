@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -217,15 +218,41 @@ class GroupsTest {
         };
     }
 
-    @Test
-    void aLeaveThroughAnotherNodeRightAfterTheJoinSeesTheOwnerAndRemovesTheMember() {
+    /** No timeout may end a wait, however busy the machine is. */
+    private void restartWithStoppedClocks() {
         close();
-        // No timeout may end a wait, however busy the machine is.
         trio = new MeshTrio(
                 mesh -> groups.put(mesh.self().node(), Groups.open(mesh, () -> 0, () -> 0, parts.part("patient"))),
                 LONG);
         groups.forEach((node, own) -> own.join("ready", node, Bytes.EMPTY));
         awaitEverywhere("ready", "n1@n1", "n2@n2", "n3@n3");
+    }
+
+    @Test
+    void aRenewalThroughAnyNodeKeepsWhatItLeavesOut() {
+        restartWithStoppedClocks();
+        Random random = new Random(1);
+        Bytes data = Bytes.EMPTY;
+        Duration ttl = Duration.ofSeconds(30);
+        for (int round = 0; round < 200; round++) {
+            // A renewal that names both does not wait for the others, so it could lose against the one before it.
+            int named = round == 0 ? 0 : random.nextInt(3);
+            var renewal = new Groups.Renewal(
+                    Optional.of(Bytes.utf8("" + round)).filter(_ -> named == 1),
+                    Optional.of(Duration.ofMinutes(round)).filter(_ -> named == 2));
+            data = renewal.data().orElse(data);
+            ttl = renewal.ttl().orElse(ttl);
+            Groups node = groups.get("n" + (1 + random.nextInt(3)));
+            node.renew("g", "m", "", renewal, Claimant.ANONYMOUS, _ -> {});
+            GroupMember member = node.find("g", "m").orElseThrow();
+            assertEquals(data, member.data(), "round " + round);
+            assertEquals(ttl.toMillis(), member.ttlMillis(), "round " + round);
+        }
+    }
+
+    @Test
+    void aLeaveThroughAnotherNodeRightAfterTheJoinSeesTheOwnerAndRemovesTheMember() {
+        restartWithStoppedClocks();
         Random random = new Random(1);
         for (int round = 0; round < 200; round++) {
             String joinedAt = "n" + (1 + random.nextInt(3));

@@ -120,7 +120,7 @@ class PresenceTest {
         apply(
                 node,
                 states[node].join(
-                        "g", "ann", "", Bytes.EMPTY, isRenewal ? OptionalLong.of(1) : OptionalLong.empty(), 0));
+                        "g", "ann", "", Bytes.EMPTY, isRenewal ? OptionalLong.of(1) : OptionalLong.empty(), 0, 0));
     }
 
     /** Other nodes may lag, but this one has heard of the member's newer connections. */

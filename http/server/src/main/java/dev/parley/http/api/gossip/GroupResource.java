@@ -47,7 +47,6 @@ import java.util.function.LongSupplier;
 public final class GroupResource implements Resource {
     private static final Duration TTL_MIN = Duration.ofSeconds(1);
     private static final Duration TTL_MAX = Duration.ofHours(24);
-    private static final Duration TTL_DEFAULT = Duration.ofSeconds(30);
     private static final int UNREAD_MAX = 1_000;
     private static final long LIMIT_DEFAULT = 100;
     private static final long LIMIT_MAX = 1_000;
@@ -90,13 +89,20 @@ public final class GroupResource implements Resource {
     private Answer keepAlive(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Place place = Place.of(ctx);
-        Duration ttl =
-                request.params(List.of("ttl")).duration("ttl", TTL_MIN, TTL_MAX).orElse(TTL_DEFAULT);
+        Optional<Duration> ttl = request.params(List.of("ttl")).duration("ttl", TTL_MIN, TTL_MAX);
         Bytes content = request.body(Groups.DATA_BYTES_MAX);
-        Bytes data = content.size() == 0 ? Bytes.EMPTY : JsonReader.compact(request, content, Groups.DATA_BYTES_MAX);
-        groups.userOf(place.group(), place.member()).ifPresent(owner -> requireOwn(request, place, owner));
+        Optional<Bytes> data = content.size() == 0
+                ? Optional.empty()
+                : Optional.of(JsonReader.compact(request, content, Groups.DATA_BYTES_MAX));
         Claimant claimant = request.caller().claimant();
-        return switch (groups.keepAlive(place.group(), place.member(), user(request), data, ttl, claimant)) {
+        Groups.Kept kept = groups.renew(
+                place.group(),
+                place.member(),
+                user(request),
+                new Groups.Renewal(data, ttl),
+                claimant,
+                owner -> requireOwn(request, place, owner));
+        return switch (kept) {
             case Groups.Kept.Joined() ->
                 member(201, place).header("Location", "/v1/groups/" + place.group() + "/members/" + place.member());
             case Groups.Kept.KeptAlive() -> member(200, place);

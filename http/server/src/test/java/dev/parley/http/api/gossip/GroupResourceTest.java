@@ -57,6 +57,28 @@ class GroupResourceTest {
     }
 
     @Test
+    void aBareRenewalKeepsTheDataAndTheTtl() {
+        GossipServices gossip = TestServer.gossipedAlone();
+        try (TestServer own = TestServer.start(gossip)) {
+            String path = "/v1/groups/kept/members/ann";
+            own.put(path + "?ttl=1h", "{\"cores\":4}");
+            assertEquals(4, own.put(path, "").json().at("/data/cores").asInt());
+            assertEquals(
+                    3_600_000, gossip.groups().find("kept", "ann").orElseThrow().ttlMillis());
+
+            assertTrue(own.put(path + "?ttl=5m", "null").json().get("data").isNull());
+            assertEquals(
+                    300_000, gossip.groups().find("kept", "ann").orElseThrow().ttlMillis());
+
+            own.put(path, "7");
+            own.delete(path);
+            assertTrue(own.put(path, "").json().get("data").isNull());
+            assertEquals(
+                    30_000, gossip.groups().find("kept", "ann").orElseThrow().ttlMillis());
+        }
+    }
+
+    @Test
     void anUnknownGroupIsEmpty() {
         HttpReply reply = server.get("/v1/groups/nobody");
         assertEquals(200, reply.status());
