@@ -12,6 +12,7 @@
   <name>Parley coordination</name>
 
   <properties>
+    <spring.version>7.1.1</spring.version>
     <!-- Many of these tests wait for timers, so four processes leave a core idle. TestServers has ports for five processes. -->
     <test.processes>5</test.processes>
   </properties>
@@ -125,6 +126,31 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- Schedules are compared with Spring's CronExpression, which needs nothing but these two jars. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-core</artifactId>
+      <version>${spring.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

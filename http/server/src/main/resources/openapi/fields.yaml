@@ -707,7 +707,7 @@ schemas:
   RestartIntensity:
     restarts: How many restarts are allowed, 0 to 1,000; the default is 5
     within: The period in which restarts are counted; the default is 10s
-    on_limit: "What follows when the limit is exceeded: retry or fail. The default is retry for a permanent process with the default limit, and otherwise fail. Responses omit the default"
+    on_limit: "What follows when the limit is exceeded: retry or fail. The default is retry for a permanent process, and otherwise fail. Responses can omit the default"
   Placement:
     strategy: Always consistent-hash
     labels: The process runs only on nodes that have all these labels, each written as key=value
@@ -743,6 +743,7 @@ schemas:
     unconfirmed_workers: The replaced workers of a callback service that may still be running
     run_requested: Whether a requested run of a cron job has yet to begin
     last_run: The run of a cron job that ended last
+    next_run: When the next run of a cron job is due, or null if the job is stopped or runs only on request
     runs: The most recent runs of a cron process
     specification: What to run, and how
   Instance:

@@ -297,7 +297,7 @@ schemas:
   Placement: {(strategy): text, (labels): [text]}
   Specification: {kind: text, (arguments): json, (restart): text, (restart_intensity): RestartIntensity, (redundancy): NumberOrText, (placement): Placement, (hand_over): boolean, (start_timeout): duration, (stop_timeout): duration, (tags): [text], (metadata): {"*": text}}
   NamedSpecification: {name: text, kind: text, (wait_for): text, "*": json}
-  Process: {name: text, kind: text, state: text, node: text or null, token: integer or null, revision: integer, restarts: integer, started_at: time or null, last_failure: text or null, (instances): [Instance], (warning): text, (reason): text, (failures): integer, (unconfirmed_workers): [UnconfirmedWorker], (run_requested): boolean, (last_run): LastRun, (runs): [Run], specification: Specification}
+  Process: {name: text, kind: text, state: text, node: text or null, token: integer or null, revision: integer, restarts: integer, started_at: time or null, last_failure: text or null, (instances): [Instance], (warning): text, (reason): text, (failures): integer, (unconfirmed_workers): [UnconfirmedWorker], (run_requested): boolean, (last_run): LastRun, (next_run): time or null, (runs): [Run], specification: Specification}
   Instance: {node: text or null, token: integer, state: text, restarts: integer, started_at: time or null, last_failure: text or null}
   Run: {at: time, state: text, node: text, attempt: integer, missed: integer, (manual): boolean, result: text or null}
   UnconfirmedWorker: {token: integer, node: text, reason: text}

@@ -1,7 +1,7 @@
 // What the cluster runs, where, and what it prints.
 import { at, follow, get, write } from '../lib/api.js';
 import { fill, h, refill } from '../lib/dom.js';
-import { number } from '../lib/format.js';
+import { moment, number } from '../lib/format.js';
 import { ask, badge, button, confirm, empty, failure, field, heading, loading, menu, panel, table, tell, toast } from '../lib/parts.js';
 import { may, mayAll, maySome } from '../lib/permissions.js';
 import { poll } from '../lib/refresh.js';
@@ -45,6 +45,7 @@ function rows(items, go, changed) {
     { name: 'Restarts', kind: 'number', cell: ({ restarts }) => number(restarts ?? 0) },
     { name: 'Started', cell: ({ started_at: since }) => (since ? when(since) : '–') },
     { name: 'Last run', cell: lastRun },
+    { name: 'Next run', cell: ({ next_run: due }) => (due ? h('time', { datetime: due }, moment(due)) : '–') },
     { name: 'Output', cell: ({ name }) => button('Show', () => go({ output: name }), { 'aria-label': `Show the output of ${name}` }) },
     { name: '', cell: (process) => may('write', 'process', process.name) && commands(process, changed) },
   ], items);

@@ -21,6 +21,11 @@ public record ReplicaJobLog(Replica replica) implements JobLog {
     }
 
     @Override
+    public Optional<Long> stepsOfOneSinceMillis() {
+        return read(JobStatus::stepsOfOneSinceMillis).flatMap(Function.identity());
+    }
+
+    @Override
     public Effects.Effect write(Assignment instance, JobCommand.RunRecord record) {
         return new ReplicaEffects(replica, instance.name(), instance.token()).submit(record);
     }

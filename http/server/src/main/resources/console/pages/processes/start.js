@@ -88,7 +88,7 @@ export async function startProcess() {
       .map(([kind, { title }]) => h('option', { value: kind, selected: kind === chosen }, title)));
     drawWork();
     fill(fields,
-      type === 'job' && h('div.pair', field('Schedule', schedule, 'A cron expression, or @daily'), field('Time zone', zone, 'For example Europe/Berlin')),
+      type === 'job' && h('div.pair', field('Schedule', schedule, 'A cron expression, @daily or @manual'), field('Time zone', zone, 'For example Europe/Berlin')),
       field('Work', work), workFields);
   }
 

@@ -736,9 +736,9 @@ final class ConsoleBrowserTest {
     @Test
     void aJobShowsItsScheduleAndWhyItsRunFailed() {
         others("PUT", "/v1/processes/invoices", """
-                {"kind":"cron","arguments":{"schedule":"0 3 30 2 *","zone":"Europe/Berlin","command":"fail"}}""");
+                {"kind":"cron","arguments":{"schedule":"@manual","zone":"Europe/Berlin","command":"fail"}}""");
         visit("processes");
-        assertThat(row("invoices")).containsText("0 3 30 2 * Europe/Berlin");
+        assertThat(row("invoices")).containsText("@manual Europe/Berlin");
         button("Actions for invoices").click();
         choose("Run now");
         assertThat(row("invoices")).containsText("failingthe last run failed: ");
@@ -759,9 +759,10 @@ final class ConsoleBrowserTest {
         textbox("Program").fill("fail");
         button("Start").click();
         assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("schedule");
-        textbox("Schedule").fill("0 3 30 2 *");
+        textbox("Schedule").fill("0 3 29 2 *");
         button("Start").click();
-        assertThat(row("by-form")).containsText("0 3 30 2 * Asia/Tokyo");
+        assertThat(row("by-form")).containsText("0 3 29 2 * Asia/Tokyo");
+        assertThat(row("by-form").locator("[data-name='Next run']")).containsText(" Feb ");
 
         button("Start a process").click();
         textbox("Name").fill("by-json");

@@ -142,7 +142,7 @@ final class KindsProcessTest {
                 "crash",
                 "command",
                 "{\"command\":\"crash\"}",
-                ",\"restart_intensity\":{\"restarts\":" + RESTARTS + ",\"within\":\"1m\"}");
+                ",\"restart_intensity\":{\"restarts\":" + RESTARTS + ",\"within\":\"1m\",\"on_limit\":\"fail\"}");
         JsonNode failed = awaitState("crash", "failed");
         int restarts = failed.path("restarts").asInt();
         assertTrue(restarts <= RESTARTS && Files.readAllLines(starts).size() > RESTARTS, failed::toString);

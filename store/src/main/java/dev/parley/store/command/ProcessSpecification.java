@@ -46,10 +46,15 @@ public record ProcessSpecification(
 
     /** The order of the constants is stored. */
     public enum OnLimit {
-        /** Retries a permanent process with the default limit, and no other. */
+        /** Retries a permanent process with the default limit, and no other. The API has {@linkplain #usual another default}. */
         DEFAULT,
         RETRY,
-        FAIL
+        FAIL;
+
+        /** What a new specification gets if it names nothing, whatever its limit is. */
+        public static OnLimit usual(RestartPolicy restart) {
+            return restart == RestartPolicy.PERMANENT ? RETRY : FAIL;
+        }
     }
 
     public ProcessSpecification {
@@ -142,6 +147,23 @@ public record ProcessSpecification(
                 newTags,
                 metadata,
                 onLimit);
+    }
+
+    public ProcessSpecification withOnLimit(OnLimit newOnLimit) {
+        return new ProcessSpecification(
+                kind,
+                argumentsJson,
+                restart,
+                restartsMax,
+                withinMillis,
+                instances,
+                labels,
+                handOver,
+                startTimeoutMillis,
+                stopTimeoutMillis,
+                tags,
+                metadata,
+                newOnLimit);
     }
 
     public boolean isSingleton() {

@@ -179,6 +179,7 @@ public final class SystemKeys {
     public static final Bytes LAST_NODE = Bytes.utf8("last-node/");
     public static final Bytes JOBS = Bytes.utf8("job/");
     public static final Bytes JOBS_ACTIVE_SINCE = Bytes.utf8("jobs-active-since");
+    public static final Bytes STEPS_OF_ONE_SINCE = Bytes.utf8("steps-of-one-since");
     public static final Bytes RESTARTS = Bytes.utf8("restarts/");
     public static final Bytes CAUSES = Bytes.utf8("cause/");
     public static final Bytes WORKERS = Bytes.utf8("worker/");

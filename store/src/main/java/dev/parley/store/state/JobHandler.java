@@ -124,10 +124,14 @@ final class JobHandler {
         }
     }
 
-    /** Activates all older jobs at the leader's first tick after an upgrade. */
+    /** At the leader's first tick after an upgrade, records from when on older jobs are accountable under the new rules. */
     static void tick(BatchContext run) {
         if (tracksActivity(run) && run.map().cell(SystemKeys.JOBS_ACTIVE_SINCE).isEmpty()) {
             SystemKeys.putNumber(run.map(), SystemKeys.JOBS_ACTIVE_SINCE, run.wallMillis());
+        }
+        if (run.formatLevel() >= EntryCodec.LEVEL_OF_SAFE_DEFAULTS
+                && run.map().cell(SystemKeys.STEPS_OF_ONE_SINCE).isEmpty()) {
+            SystemKeys.putNumber(run.map(), SystemKeys.STEPS_OF_ONE_SINCE, run.wallMillis());
         }
     }
 

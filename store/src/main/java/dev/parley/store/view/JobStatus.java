@@ -89,6 +89,12 @@ public record JobStatus(
         return requested;
     }
 
+    /** Since when every node reads {@code N/1} in a schedule as a step. Empty while a node of version 1.5 can still run a job. */
+    public static Optional<Long> stepsOfOneSinceMillis(MapView view) {
+        return Optional.of(SystemKeys.number(view, SystemKeys.STEPS_OF_ONE_SINCE, 0))
+                .filter(millis -> millis > 0);
+    }
+
     private static long upgradedAt(MapView view) {
         return SystemKeys.number(view, SystemKeys.JOBS_ACTIVE_SINCE, 0);
     }

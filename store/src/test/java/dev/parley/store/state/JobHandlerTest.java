@@ -124,6 +124,19 @@ final class JobHandlerTest {
         assertEquals(firstTick, status().activeSinceMillis());
     }
 
+    @Test
+    void stepsOfOneCountFromTheFirstTickAtTheirLevel() {
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_SAFE_DEFAULTS - 1));
+        tickLater();
+        assertEquals(Optional.empty(), JobStatus.stepsOfOneSinceMillis(script.map));
+
+        script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_SAFE_DEFAULTS));
+        tickLater();
+        long firstTick = script.clockMillis;
+        tickLater();
+        assertEquals(Optional.of(firstTick), JobStatus.stepsOfOneSinceMillis(script.map));
+    }
+
     private void tickLater() {
         script.clockMillis += 1_000;
         script.run(new LeaderCommand.Tick(epoch, script.clockMillis));

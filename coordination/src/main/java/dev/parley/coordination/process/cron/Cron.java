@@ -5,10 +5,8 @@ import dev.parley.coordination.process.Kind.Fault;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.kind.ArgumentReader;
 import dev.parley.coordination.process.kind.ProcessFactory;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,12 +21,11 @@ public final class Cron implements ProcessFactory {
     /** As specifications name it. */
     public static final String KIND = Kinds.CRON;
 
-    private static final int TEXT_CHARS_MAX = 256;
     private static final int HISTORY = 100;
     private static final int HISTORY_MAX = 1_000;
     private static final long CATCH_UP_MILLIS = 60_000;
     private static final long DAY_MILLIS = 86_400_000;
-    private static final long TIMEOUT_MILLIS = 60_000;
+    private static final long CALL_TIMEOUT_MILLIS = 60_000;
 
     private final Actions actions;
     private final JobRunner.Shared shared;
@@ -45,16 +42,13 @@ public final class Cron implements ProcessFactory {
 
     private record Settings(Optional<TickPlan> plan, Optional<Action> action, List<Fault> faults) {}
 
-    private Settings settings(String json) {
+    private Settings settings(String json, Instant upgradedAt) {
         ArgumentReader arguments = new ArgumentReader(json);
-        Optional<String> expression = arguments.text("schedule", TEXT_CHARS_MAX);
-        ZoneId zone = zone(arguments);
-        Optional<Schedule> schedule = expression.flatMap(text -> schedule(text, zone, arguments));
+        Optional<Schedule> schedule = CronTimes.read(arguments).map(times -> times.schedule(upgradedAt));
         boolean retry = arguments.word("unfinished", List.of("skip", "retry")).equals("retry");
         long history = arguments.number("history", HISTORY, 1, HISTORY_MAX);
         long catchUp = arguments.number("catch_up_ms", CATCH_UP_MILLIS, 1_000, DAY_MILLIS);
-        long timeout = arguments.number("timeout_ms", TIMEOUT_MILLIS, 100, DAY_MILLIS);
-        Optional<Action> action = actions.read(arguments, Duration.ofMillis(timeout));
+        Optional<Action> action = actions.read(arguments, timeout(arguments));
         return new Settings(
                 schedule.map(times -> new TickPlan(
                         times,
@@ -65,23 +59,17 @@ public final class Cron implements ProcessFactory {
                 arguments.faults());
     }
 
-    private static ZoneId zone(ArgumentReader arguments) {
-        Optional<String> zone = arguments.optionalText("zone", TEXT_CHARS_MAX);
-        try {
-            return zone.map(ZoneId::of).orElse(ZoneOffset.UTC);
-        } catch (DateTimeException unknown) {
-            arguments.fault("/zone", "must be a time zone such as Europe/Berlin");
-            return ZoneOffset.UTC;
-        }
+    /** A service that is silent for a minute has probably failed, but a program such as a backup often needs hours. */
+    static Duration timeout(ArgumentReader arguments) {
+        long usual = arguments.has("command") ? DAY_MILLIS : CALL_TIMEOUT_MILLIS;
+        return Duration.ofMillis(arguments.number("timeout_ms", usual, 100, DAY_MILLIS));
     }
 
-    private static Optional<Schedule> schedule(String text, ZoneId zone, ArgumentReader arguments) {
-        try {
-            return Optional.of(Schedule.parse(text, zone));
-        } catch (IllegalArgumentException malformed) {
-            arguments.fault("/schedule", "must be a cron expression: " + malformed.getMessage());
-            return Optional.empty();
-        }
+    /** Until the upgrade is final, an older node may have run the job up to this moment. */
+    private Instant upgradedAt() {
+        long now = shared.epochMillis().getAsLong();
+        return Instant.ofEpochMilli(
+                Math.min(now, shared.jobs().stepsOfOneSinceMillis().orElse(now)));
     }
 
     @Override
@@ -91,12 +79,12 @@ public final class Cron implements ProcessFactory {
 
     @Override
     public List<Fault> faults(String argumentsJson) {
-        return settings(argumentsJson).faults();
+        return settings(argumentsJson, Instant.EPOCH).faults();
     }
 
     @Override
     public Work create(Instance instance) {
-        Settings settings = settings(instance.assignment().argumentsJson());
+        Settings settings = settings(instance.assignment().argumentsJson(), upgradedAt());
         return new JobRunner(
                 instance,
                 settings.plan()

@@ -11,6 +11,7 @@ import com.cronutils.parser.CronParser;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The dates and times of day that a cron expression names, on a clock without a time zone. The library only parses the
@@ -28,6 +30,14 @@ import java.util.function.Predicate;
  */
 record CronExpression(
         BitSet seconds, BitSet minutes, BitSet hours, BitSet months, Predicate<LocalDate> days, boolean repeating) {
+    /** The schedule of a job that runs only on request. */
+    static final String MANUAL = "@manual";
+
+    /** Dates fall on the same days of the week again after this time. */
+    static final int CALENDAR_YEARS = 400;
+
+    private static final CronExpression NEVER =
+            new CronExpression(new BitSet(), new BitSet(), new BitSet(), new BitSet(), date -> false, false);
     private static final int FIELDS_WITH_SECONDS = 6;
     private static final FieldExpression ON_THE_MINUTE = new On(new IntegerFieldValue(0));
 
@@ -41,8 +51,10 @@ record CronExpression(
             "@midnight", "0 0 * * *",
             "@hourly", "0 * * * *");
 
-    /** Dates fall on the same days of the week again after this time. */
-    private static final int CALENDAR_YEARS = 400;
+    private static final Pattern STEP_OF_ONE = Pattern.compile("(?<![^\\s,])(\\w+)/0*1(?![^\\s,])");
+    private static final Pattern RANGE_FROM_SUNDAY =
+            Pattern.compile("(?i)(?<![^,])(SUN|7)-(?=([0-6]|MON|TUE|WED|THU|FRI|SAT)\\b)");
+    private static final Pattern STEP_FROM_SEVEN = Pattern.compile("(?<![^,])7/1(?![^,])");
 
     /**
      * Five fields join day of month and day of week as cron does: both must match if one begins with {@code *}, otherwise one
@@ -52,19 +64,71 @@ record CronExpression(
      * @throws IllegalArgumentException when it is none; the message says why
      */
     static CronExpression parse(String given) {
+        if (given.strip().equals(MANUAL)) {
+            return NEVER;
+        }
         String expression = NICKNAMES.getOrDefault(given.strip(), given);
         if (expression.strip().startsWith("@")) {
-            throw new IllegalArgumentException(
-                    "the supported shortcuts are " + String.join(", ", new TreeSet<>(NICKNAMES.keySet())));
+            throw new IllegalArgumentException("the supported shortcuts are "
+                    + String.join(", ", new TreeSet<>(NICKNAMES.keySet())) + " and " + MANUAL);
         }
-        List<String> texts = List.of(expression.strip().split("\\s+"));
+        try {
+            return of(split(expression));
+        } catch (IndexOutOfBoundsException | UnsupportedOperationException unchecked) {
+            // The library does not check everything, as in "1-5/" or "1|2".
+            throw new IllegalArgumentException(
+                    "a field is incomplete, or has a character that it cannot have", unchecked);
+        }
+    }
+
+    /** What version 1.5 made of an expression: it read {@code N/1} as {@code N}. */
+    static String withoutStepsOfOne(String given) {
+        return STEP_OF_ONE.matcher(given).replaceAll("$1");
+    }
+
+    /** Whether version 1.5 accepts a valid expression, and finds the same times. */
+    static boolean isSameInVersion15(String given) {
+        List<String> texts = split(given);
+        return !given.strip().equals(MANUAL)
+                && !STEP_OF_ONE.matcher(given).find()
+                && respelled(texts).equals(texts);
+    }
+
+    private static List<String> split(String expression) {
+        return List.of(expression.strip().split("\\s+"));
+    }
+
+    /**
+     * Rewrites what the library refuses or misreads. It knows {@code ?} only beside seconds, takes Sunday for 7 in a range but for 0
+     * before a step, and has no step as long as a whole field. A longer step stays refused, because 90 does not mean every 90 minutes.
+     */
+    private static List<String> respelled(List<String> given) {
+        List<String> texts = new ArrayList<>(given);
+        if (texts.size() != FIELDS_WITH_SECONDS && texts.size() != FIELDS_WITH_SECONDS - 1) {
+            return texts;
+        }
+        int weekdays = texts.size() - 1;
+        int hours = weekdays - 3;
+        texts.subList(0, hours).replaceAll(text -> text.matches("[*0]/60") ? "0" : text);
+        texts.set(hours, texts.get(hours).matches("[*0]/24") ? "0" : texts.get(hours));
+        if (texts.size() != FIELDS_WITH_SECONDS) {
+            texts.subList(2, texts.size()).replaceAll(text -> text.equals("?") ? "*" : text);
+            texts.set(weekdays, RANGE_FROM_SUNDAY.matcher(texts.getLast()).replaceAll("0-"));
+        }
+        texts.set(weekdays, STEP_FROM_SEVEN.matcher(texts.getLast()).replaceAll("7"));
+        return texts;
+    }
+
+    private static CronExpression of(List<String> texts) {
         boolean withSeconds = texts.size() == FIELDS_WITH_SECONDS;
         CronType type = withSeconds ? CronType.SPRING53 : CronType.UNIX;
         Map<CronFieldName, CronField> fields = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(type))
-                .parse(expression)
+                .parse(String.join(" ", respelled(texts)))
                 .validate()
                 .retrieveFieldsAsMap();
-        List<Boolean> stars = texts.stream().map(text -> text.startsWith("*")).toList();
+        List<Boolean> stars = texts.stream()
+                .map(text -> text.startsWith("*") || text.equals("?"))
+                .toList();
         int hour = withSeconds ? 2 : 1;
         Predicate<LocalDate> ofMonth = DayFields.ofMonth(expression(fields, CronFieldName.DAY_OF_MONTH));
         Predicate<LocalDate> ofWeek = DayFields.ofWeek(expression(fields, CronFieldName.DAY_OF_WEEK));
@@ -100,7 +164,7 @@ record CronExpression(
 
     private Optional<LocalDate> dayFrom(LocalDate start) {
         LocalDate end = start.plusYears(CALENDAR_YEARS);
-        for (LocalDate day = start; day.isBefore(end); ) {
+        for (LocalDate day = start; !months.isEmpty() && day.isBefore(end); ) {
             if (isDay(day)) {
                 return Optional.of(day);
             }

@@ -34,8 +34,11 @@ record FieldValues(int min, int max, int cycle) {
         return switch (expression) {
             case Always always -> range(min, max, step);
             case QuestionMark any -> range(min, max, step);
-            case On on -> range(number(on.getTime()), step == 1 ? number(on.getTime()) : max, step);
+            case On on -> range(number(on.getTime()), number(on.getTime()), 1);
             case Between between -> range(number(between.getFrom()), number(between.getTo()), step);
+            case Every every
+            when every.getExpression() instanceof On start ->
+                range(number(start.getTime()), max, every.getPeriod().getValue());
             case Every every -> of(every.getExpression(), every.getPeriod().getValue());
             case And list -> {
                 BitSet all = new BitSet();

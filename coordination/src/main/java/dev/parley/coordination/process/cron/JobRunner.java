@@ -89,9 +89,6 @@ final class JobRunner implements MostlyIdleWork {
     /** Ends the runs that earlier instances left unfinished, and finds the position in the schedule. */
     void begin() {
         began = now();
-        if (plan.schedule().isEmpty()) {
-            instance.say("the schedule matches no valid date, so the job will never run by itself");
-        }
         for (Recorded each : resume()) {
             if (each.tick().state() == Tick.State.CLAIMED && !instance.isStopping()) {
                 recover(each);

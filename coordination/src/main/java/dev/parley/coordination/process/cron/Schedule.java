@@ -1,7 +1,7 @@
 package dev.parley.coordination.process.cron;
 
+import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -18,16 +18,19 @@ import java.util.Optional;
  * repeated one. Any other has each of its times once: a skipped one when the gap ends, a repeated one the first time. Pure.
  */
 final class Schedule {
-    private static final LocalDateTime ANY_TIME = LocalDate.EPOCH.atStartOfDay();
+    private static final Duration HORIZON = ChronoUnit.YEARS.getDuration().multipliedBy(CronExpression.CALENDAR_YEARS);
 
     private final CronExpression expression;
     private final ZoneRules rules;
-    private final boolean empty;
+    private final Optional<Former> former;
 
-    private Schedule(CronExpression expression, ZoneRules rules) {
+    /** Another schedule, which applies up to and including a moment. */
+    private record Former(Schedule schedule, Instant until) {}
+
+    private Schedule(CronExpression expression, ZoneRules rules, Optional<Former> former) {
         this.expression = expression;
         this.rules = rules;
-        this.empty = expression.from(ANY_TIME).isEmpty();
+        this.former = former;
     }
 
     /**
@@ -35,26 +38,35 @@ final class Schedule {
      * @throws IllegalArgumentException when it is none; the message says why
      */
     static Schedule parse(String expression, ZoneId zone) {
-        return new Schedule(CronExpression.parse(expression), zone.getRules());
+        return new Schedule(CronExpression.parse(expression), zone.getRules(), Optional.empty());
     }
 
-    /** Whether there is no tick at all, as on 30 February. */
-    boolean isEmpty() {
-        return empty;
+    /** Has the ticks of another schedule up to and including a moment, and its own ticks afterwards. */
+    Schedule precededBy(Schedule other, Instant until) {
+        return new Schedule(expression, rules, Optional.of(new Former(other, until)));
     }
 
     /** The first tick after a moment; empty when there is none at all. */
     Optional<Instant> after(Instant moment) {
-        Optional<Instant> tick = Optional.empty();
+        if (former.isPresent()
+                && former.get() instanceof Former(Schedule other, Instant until)
+                && moment.isBefore(until)) {
+            return other.after(moment).filter(tick -> !tick.isAfter(until)).or(() -> after(until));
+        }
         Instant from = moment.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-        while (!empty && tick.isEmpty()) {
+        // The search needs an end, because all times of an expression can lie in the hours that the zone skips.
+        Instant end = from.plus(HORIZON);
+        while (from.isBefore(end)) {
             Instant offsetEnds = Optional.ofNullable(rules.nextTransition(from))
                     .map(ZoneOffsetTransition::getInstant)
                     .orElse(Instant.MAX);
-            tick = firstFrom(from).filter(found -> found.isBefore(offsetEnds));
+            Optional<Instant> tick = firstFrom(from);
+            if (tick.isEmpty() || tick.get().isBefore(offsetEnds)) {
+                return tick;
+            }
             from = offsetEnds;
         }
-        return tick;
+        return Optional.empty();
     }
 
     /** The first tick from a moment on, if the offset from UTC stayed what it is then. */

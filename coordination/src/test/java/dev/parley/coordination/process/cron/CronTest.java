@@ -23,6 +23,7 @@ import dev.parley.coordination.process.callback.Hosts;
 import dev.parley.coordination.process.command.AllowedCommand;
 import dev.parley.coordination.process.command.Guarding;
 import dev.parley.coordination.process.command.Programs;
+import dev.parley.coordination.process.kind.ArgumentReader;
 import dev.parley.coordination.process.kind.InstalledKinds;
 import dev.parley.store.command.JobCommand;
 import dev.parley.store.command.RestartPolicy;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,9 +41,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each tick is claimed at most once, whoever else tries; the clock is the test's. */
 class CronTest {
@@ -57,6 +62,8 @@ class CronTest {
     private final AtomicInteger timerChecks = new AtomicInteger();
     private volatile boolean holding;
     private volatile JobStatus job = JobStatus.INITIAL;
+    private volatile Optional<Long> stepsOfOneSince = Optional.empty();
+    private volatile String schedule = "* * * * * *";
     private volatile int status = 200;
     private final TestService service = new TestService(body -> {
         if (holding) {
@@ -101,7 +108,7 @@ class CronTest {
                 TestProcesses.assignment(
                         "tick",
                         "cron",
-                        "{\"schedule\":\"* * * * * *\",\"url\":\"" + service.url() + "\"" + more + "}",
+                        "{\"schedule\":\"" + schedule + "\",\"url\":\"" + service.url() + "\"" + more + "}",
                         token,
                         RestartPolicy.PERMANENT),
                 effects,
@@ -126,6 +133,49 @@ class CronTest {
                 .untilAsserted(() -> assertEquals(
                         List.of(states),
                         ticks().stream().map(tick -> tick.state().text()).toList()));
+    }
+
+    /** Version 1.5 ran this schedule hourly. Its last run was at noon, and the upgrade became final some minutes later or not yet. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    20 |    | 12:21 done
+                    20 | 20 | 12:21 done
+                    20 | 99 | 12:21 done
+                    20 | 15 | 12:19 missed 4, 12:20 done, 12:21 done
+                    60 |    | 13:00 done, 13:01 done
+                    80 |    | 13:00 missed 1, 13:21 done
+                    """)
+    void aStepOfOneIsNotAccountableForTheTicksThatVersion15LeftOut(int minutes, Integer finalAfter, String expected) {
+        recordNoon();
+        job = JobStatus.INITIAL.withActiveSince(NOON.minusSeconds(1).toEpochMilli());
+        schedule = "0 0/1 * * * ?";
+        stepsOfOneSince = Optional.ofNullable(finalAfter)
+                .map(after -> NOON.plus(Duration.ofMinutes(after)).toEpochMilli());
+        now.set(NOON.plus(Duration.ofMinutes(minutes)).plusSeconds(10).toEpochMilli());
+        start(7, "");
+        await().atMost(LONG).until(() -> timerChecks.get() > 0);
+        now.addAndGet(60_000);
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertEquals(
+                        expected,
+                        ticks().stream()
+                                .skip(1)
+                                .map(tick -> tick.at().toString().substring(11, 16) + " "
+                                        + (tick.isMissed()
+                                                ? "missed " + (tick.missed() + 1)
+                                                : tick.state().text()))
+                                .collect(Collectors.joining(", "))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    {"command":"backup"}                 | PT24H
+                    {"url":"http://a/"}                  | PT1M
+                    {"command":"backup","timeout_ms":500} | PT0.5S
+                    """)
+    void aProgramMayRunForADayAndACallForAMinute(String arguments, Duration expected) {
+        assertEquals(expected, Cron.timeout(new ArgumentReader(arguments)));
     }
 
     @Test
@@ -340,6 +390,11 @@ class CronTest {
         public JobStatus status(String name) {
             statusReads.incrementAndGet();
             return job;
+        }
+
+        @Override
+        public Optional<Long> stepsOfOneSinceMillis() {
+            return stepsOfOneSince;
         }
 
         @Override

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -45,6 +46,11 @@ final class JobTimerTest {
             checks.add(new Check(Thread.currentThread(), jobs));
             duringCheck.run();
             return jobs.stream().filter(requested::contains).collect(Collectors.toSet());
+        }
+
+        @Override
+        public Optional<Long> stepsOfOneSinceMillis() {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.parley.coordination.process.cron;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScheduleTest {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
@@ -55,7 +57,18 @@ class ScheduleTest {
 
     @Test
     void whatIsNoExpressionIsRefused() {
-        for (String wrong : List.of("", "* * * *", "61 * * * *", "hourly", "@reboot", "* * * * * * *", "*/0 * * * *")) {
+        for (String wrong : List.of(
+                "",
+                "* * * *",
+                "61 * * * *",
+                "hourly",
+                "@reboot",
+                "* * * * * * *",
+                "*/0 * * * *",
+                "*/90 * * * *",
+                "1-5/ * * * *",
+                "1|2 * * * *",
+                "0 0 * * FRI-MON")) {
             assertThrows(IllegalArgumentException.class, () -> Schedule.parse(wrong, ZoneOffset.UTC), wrong);
         }
     }
@@ -72,6 +85,8 @@ class ScheduleTest {
                     @weekly              | 03-01 03-08 03-15 03-22
                     @monthly             | 03-01 04-01 05-01 06-01
                     0 0 * * mon,WED      | 03-02 03-04 03-09 03-11
+                    0 0 * * SUN-SUN      | 03-01 03-08 03-15 03-22
+                    0 0 0 ? * */2        | 03-01 03-03 03-05 03-07
                     0 0 29 2 *           | 02-29 02-29 02-29 02-29
                     0 0 0 ? * FRI-MON    | 03-01 03-02 03-06 03-07
                     0 0 0 ? * FRI-MON/2  | 03-01 03-06 03-08 03-13
@@ -118,17 +133,57 @@ class ScheduleTest {
         assertEquals(Optional.of(NOON.plusSeconds(1)), schedule.after(NOON.plusMillis(300)));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0 0 30 2 *",
+                "* * 31 2,4,6,9,11 *",
+                "* * * 30 2 ?",
+                "0 0 0 L-30 2 ?",
+                "0 * 2 25-31 3 SUN",
+                "@manual"
+            })
+    void theSearchEndsIfNoTimeEverComes(String never) {
+        assertEquals(Optional.empty(), Schedule.parse(never, BERLIN).after(NOON));
+    }
+
     @Test
-    void aDateThatNeverComesIsFoundOutAtOnce() {
-        for (String never :
-                List.of("0 0 30 2 *", "* * 31 2,4,6,9,11 *", "* * * 30 2 ?", "0 0 0 ? 2 1#5", "0 0 0 L-30 2 ?")) {
-            boolean empty = !never.equals("0 0 0 ? 2 1#5"); // 29 February is a Monday in 2044
-            assertTimeoutPreemptively(Duration.ofSeconds(10), () -> {
-                Schedule schedule = Schedule.parse(never, BERLIN);
-                assertEquals(empty, schedule.isEmpty(), never);
-                assertEquals(empty, schedule.after(NOON).isEmpty(), never);
-            });
-        }
+    void aRareDateIsFound() {
+        assertEquals(
+                Optional.of(Instant.parse("2044-02-28T23:00:00Z")),
+                Schedule.parse("0 0 0 ? 2 1#5", BERLIN).after(NOON));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    0 0/1 * * * ?      | 0 0-59 * * * *
+                    0 0 12 1/1 * ?     | 0 0 12 * * *
+                    5,50/1 9/1 * * *   | 5,50-59 9-23 * * *
+                    0 0 1 OCT/1 *      | 0 0 1 10-12 *
+                    0 0 * * FRI/1      | 0 0 * * 5-7
+                    0 0 * * SUN-THU    | 0 0 * * 0-4
+                    0 0 * * sat,7-2/2  | 0 0 * * 6,0,2
+                    0 0 * * 7/1        | 0 0 * * 0
+                    0 0 ? * MON        | 0 0 * * 1
+                    0 0 13 * ?         | 0 0 13 * *
+                    */60 * * * *       | 0 * * * *
+                    0/60 0 */24 * * *  | 0 0 0 * * *
+                    @manual            | 0 0 30 2 *
+                    """)
+    void whatVersion15RefusedOrMisreadEqualsItsPlainSpelling(String expression, String plain) {
+        Instant end = NOON.plus(Duration.ofDays(expression.endsWith("* * * ?") ? 1 : 400));
+        assertEquals(
+                Schedule.parse(plain, BERLIN).between(NOON, end, 1_000),
+                Schedule.parse(expression, BERLIN).between(NOON, end, 1_000));
+        assertFalse(CronExpression.isSameInVersion15(expression));
+        assertTrue(CronExpression.isSameInVersion15(plain));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*/1 1-5/1 * * *", "0/10 1/12 * * *", "0 0 0 ? * SUN-THU", "0 0 * * SUN-SUN", "@daily"})
+    void similarSpellingsNeedNoUpgrade(String expression) {
+        assertTrue(CronExpression.isSameInVersion15(expression));
+        assertEquals(expression, CronExpression.withoutStepsOfOne(expression));
     }
 
     @Test
@@ -149,11 +204,12 @@ class ScheduleTest {
                 int from = min + random.nextInt(max - min + 1);
                 int to = from + random.nextInt(max - from + 1);
                 int step = 1 + random.nextInt(Math.min(max - 1, 9)); // the library refuses */7 for weekdays
-                switch (random.nextInt(5)) {
+                switch (random.nextInt(from < max ? 6 : 5)) {
                     case 0 -> add(texts, numbers, "*", min, max, 1);
                     case 1 -> add(texts, numbers, "*/" + step, min, max, step);
                     case 2 -> add(texts, numbers, from + "-" + to, from, to, 1);
                     case 3 -> add(texts, numbers, from + "-" + to + "/" + step, from, to, step);
+                    case 5 -> add(texts, numbers, from + "/" + step, from, max, step);
                     default -> add(texts, numbers, Integer.toString(from), from, from, 1);
                 }
             }
@@ -275,10 +331,18 @@ class ScheduleTest {
         assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
             for (int round = 0; round < 5_000; round++) {
                 var text = new StringBuilder();
-                random.ints(1 + random.nextInt(20), 0, parts.length).forEach(part -> text.append(parts[part]));
+                if (random.nextBoolean()) {
+                    random.ints(1 + random.nextInt(20), 0, parts.length).forEach(part -> text.append(parts[part]));
+                } else {
+                    int fields = 5 + random.nextInt(2);
+                    int before = random.nextInt(fields);
+                    text.append("* ".repeat(before));
+                    random.ints(1 + random.nextInt(4), 0, parts.length).forEach(part -> text.append(parts[part]));
+                    text.append(" *".repeat(fields - before - 1));
+                }
                 try {
                     Schedule schedule = Schedule.parse(text.toString(), BERLIN);
-                    assertEquals(schedule.isEmpty(), schedule.after(NOON).isEmpty(), text::toString);
+                    assertTrue(schedule.after(NOON).map(NOON::isBefore).orElse(true), text::toString);
                 } catch (IllegalArgumentException refused) {
                     assertTrue(refused.getMessage() != null, text::toString);
                 }

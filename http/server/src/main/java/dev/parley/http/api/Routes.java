@@ -228,7 +228,12 @@ public final class Routes implements Protocol {
                 new LockListResource(),
                 new ElectionResource(locks, watches, node.environment()),
                 new GuardResource(),
-                new ProcessBatch(node.processes(), processWait, config.node(), explained),
+                new ProcessBatch(
+                        node.processes(),
+                        processWait,
+                        config.node(),
+                        explained,
+                        node.environment().epochMillis()),
                 new ProcessLogs(
                         node.processes(),
                         config.node(),
@@ -236,7 +241,8 @@ public final class Routes implements Protocol {
                         nanos,
                         stopping,
                         node.internal().secret()),
-                new ProcessResource(node.processes(), processWait),
+                new ProcessResource(
+                        node.processes(), processWait, node.environment().epochMillis()),
                 new LibraryJobResource(),
                 new HoldingsResource(gossip.groups(), node.environment().epochMillis()),
                 new AccessResource(access, remaining),

@@ -46,18 +46,28 @@ public final class ProcessCommands {
 
     private static String line(JsonNode process) {
         return String.format(
-                "%-24s %-16s %-9s %-16s %s",
-                process.path("name").asString(""),
-                process.path("kind").asString(""),
-                process.path("state").asString(""),
-                process.path("node").asString("-"),
-                process.path("token").asString("-"));
+                        "%-24s %-16s %-9s %-16s %s",
+                        process.path("name").asString(""),
+                        process.path("kind").asString(""),
+                        process.path("state").asString(""),
+                        process.path("node").asString("-"),
+                        process.path("token").asString("-"))
+                + nextRun(process);
+    }
+
+    /** The end of a line about a job. Empty if no run is due, and for a node of version 1.5. */
+    static String nextRun(JsonNode process) {
+        return process.path("next_run")
+                .stringValueOpt()
+                .map(time -> " (next run " + time + ")")
+                .orElse("");
     }
 
     @Command(
             name = "ls",
             aliases = "list",
-            description = "Lists the processes with their kind, state, node and fencing token.")
+            description =
+                    "Lists the processes with their kind, state, node and fencing token, and the next run of each job.")
     static final class ListProcesses extends AskingCommand {
         @Override
         public void run() {
@@ -70,6 +80,7 @@ public final class ProcessCommands {
                     "token",
                     "restarts",
                     "last_failure",
+                    "next_run",
                     "warning");
             String after = "";
             do {

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.process;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.message.Percent;
 import java.nio.charset.StandardCharsets;
@@ -50,9 +51,9 @@ final class ProcessUpdateCommand extends AskingCommand {
             Map<String, String> headers = new HashMap<>(JSON);
             headers.put("If-Match", "\"" + process.path("revision").asLong(0) + "\"");
             try {
-                print(
-                        ask("POST", path + ":update", body.toString().getBytes(StandardCharsets.UTF_8), headers),
-                        "updated " + name);
+                NodeAnswer reply =
+                        ask("POST", path + ":update", body.toString().getBytes(StandardCharsets.UTF_8), headers);
+                print(reply, "updated " + name + ProcessCommands.nextRun(reply.json()));
                 return;
             } catch (CommandFailure failure) {
                 if (failure.status() != 412 || attempt == ATTEMPTS_MAX) {

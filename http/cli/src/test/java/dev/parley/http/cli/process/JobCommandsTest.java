@@ -111,8 +111,8 @@ final class JobCommandsTest {
         String url = "http://127.0.0.1:" + service.getAddress().getPort();
         eventually(
                 "running",
-                () -> parley("process start invoices cron --arguments {'schedule':'0_0_30_2_*','history':7,'url':'"
-                        + url + "/500'}"));
+                () -> parley("process start invoices cron --arguments {'schedule':'@manual','history':7,'url':'" + url
+                        + "/500'}"));
         for (int run = 0; run < 2; run++) {
             assertEquals("1 parley: the run of invoices failed: status 500", parley("process run invoices --wait"));
         }
@@ -129,10 +129,26 @@ final class JobCommandsTest {
         assertEquals("0 the run of invoices succeeded: status 200", parley("process run invoices --wait"));
 
         assertEquals(3, CALLS.get());
-        eventually("{\"schedule\":\"0 0 30 2 *\",\"url\"", () -> get("/v1/processes/invoices"));
+        eventually("{\"schedule\":\"@manual\",\"url\"", () -> get("/v1/processes/invoices"));
         eventually("parley_jobs_failing 0", () -> get("/metrics"));
         eventually("process_run_recovered", () -> get("/v1/events?category=processes"));
         assertFalse(parley("doctor").contains("invoices"));
+    }
+
+    @Test
+    void theCommandsShowTheNextRun() {
+        String due = " \\(next run \\d{4}-02-29T%s:00:00.000Z\\)";
+        String started = parley("process start leap cron --arguments {'schedule':'0_3_29_2_?','url':'http://127.0.0.1:"
+                + service.getAddress().getPort() + "/200'}");
+        assertTrue(started.matches("0 leap .*" + due.formatted("03")), started);
+        String updated = parley("process update leap --arguments {'schedule':'0_4_29_2_?'}");
+        assertTrue(updated.matches("0 updated leap" + due.formatted("04")), updated);
+        eventually("-02-29T04:00:00.000Z)", () -> parley("process ls"));
+        eventually("-02-29T04:00:00.000Z", () -> parley("process ls -o table"));
+
+        String refusal = parley("process update leap --arguments {'schedule':'0_4_30_2_?'}");
+        assertTrue(refusal.contains("never comes"), refusal);
+        parley("process rm leap");
     }
 
     @Test

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.JsonNode;
 
@@ -45,9 +46,16 @@ public final class ProcessBatch implements Resource {
     private final ProcessWait waiting;
     private final String node;
     private final UnaryOperator<Problem> explained;
+    private final LongSupplier epochMillis;
 
     /** @param explained adds to a problem what this node knows of it */
-    public ProcessBatch(ProcessService desk, ProcessWait waiting, String node, UnaryOperator<Problem> explained) {
+    public ProcessBatch(
+            ProcessService desk,
+            ProcessWait waiting,
+            String node,
+            UnaryOperator<Problem> explained,
+            LongSupplier epochMillis) {
+        this.epochMillis = epochMillis;
         this.explained = explained;
         this.desk = desk;
         this.waiting = waiting;
@@ -80,7 +88,8 @@ public final class ProcessBatch implements Resource {
         Batch batch = JsonObject.read(request, content, body -> {
             body.only(List.of("items", "on_failure"));
             return new Batch(
-                    isRollback(body), items(body, JsonReader.read(content).path("items")));
+                    isRollback(body),
+                    items(request, body, JsonReader.read(content).path("items")));
         });
         boolean rollback = batch.rollback();
         List<Item> items = batch.items();
@@ -106,7 +115,7 @@ public final class ProcessBatch implements Resource {
         };
     }
 
-    private List<Item> items(JsonObject body, JsonNode nodes) {
+    private List<Item> items(ApiRequest request, JsonObject body, JsonNode nodes) {
         if (!body.has("items")) {
             throw body.missing("items");
         }
@@ -120,10 +129,13 @@ public final class ProcessBatch implements Resource {
             List<Kind.Fault> faults = ProcessResource.nameFaults(item, pointer);
             String name = item.path("name").isString() ? item.path("name").stringValue(null) : "";
             try {
-                var specification = SpecificationBody.read(each, item, pointer, desk.kinds(), false, faults);
+                var given = SpecificationBody.read(each, item, pointer, desk.kinds(), false, faults);
+                ProcessSpecification specification = SpecificationRules.of(
+                                request.replica(), name, epochMillis.getAsLong())
+                        .register(given);
                 items.add(new Item(name, Optional.of(specification), Optional.empty()));
             } catch (Problem problem) {
-                if (problem.type() != ProblemType.SPECIFICATION_FAULTY) {
+                if (problem.type() != ProblemType.SPECIFICATION_FAULTY && problem.type() != ProblemType.NOT_READY) {
                     throw problem;
                 }
                 items.add(new Item(name, Optional.empty(), Optional.of(problem)));

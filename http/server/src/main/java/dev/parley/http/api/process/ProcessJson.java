@@ -3,14 +3,18 @@ package dev.parley.http.api.process;
 import dev.parley.coordination.process.ProcessStatus;
 import dev.parley.coordination.process.ProcessStatus.Instance;
 import dev.parley.coordination.process.cron.CronRun;
+import dev.parley.coordination.process.cron.CronTimes;
 import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
 import dev.parley.store.command.ProcessSpecification;
+import dev.parley.store.command.ProcessSpecification.OnLimit;
 import dev.parley.store.view.JobStatus;
 import dev.parley.store.view.Processes.Placement;
+import dev.parley.store.view.Processes.Process;
 import dev.parley.store.view.Workers;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,12 +22,12 @@ import java.util.Optional;
 final class ProcessJson {
     private ProcessJson() {}
 
-    static void write(JsonWriter json, ProcessStatus standing) {
-        write(json, standing, Optional.empty());
+    static void write(JsonWriter json, ProcessStatus standing, Instant now) {
+        write(json, standing, now, Optional.empty());
     }
 
     /** @param runs of a cron process, where they are to be shown */
-    static void write(JsonWriter json, ProcessStatus standing, Optional<List<CronRun>> runs) {
+    static void write(JsonWriter json, ProcessStatus standing, Instant now, Optional<List<CronRun>> runs) {
         ProcessSpecification specification = standing.process().specification();
         json.object().name("name").text(standing.process().name());
         json.name("kind").text(specification.kind());
@@ -57,7 +61,10 @@ final class ProcessJson {
             json.endArray();
         }
         troubles(json, standing);
-        standing.job().ifPresent(job -> job(json, job));
+        standing.job().ifPresent(job -> {
+            job(json, job);
+            nextRun(json, standing, now);
+        });
         runs.ifPresent(all -> {
             json.name("runs").array();
             all.forEach(run -> run(json, run));
@@ -94,6 +101,15 @@ final class ProcessJson {
             json.name("result").text(run.result());
             json.name("consecutive_failures").number(run.failures()).end();
         });
+    }
+
+    private static void nextRun(JsonWriter json, ProcessStatus status, Instant now) {
+        json.name("next_run");
+        Optional.of(status.process())
+                .filter(Process::run)
+                .flatMap(process -> CronTimes.of(process.specification()))
+                .flatMap(times -> times.after(now))
+                .ifPresentOrElse(due -> json.text(Times.format(due.toEpochMilli())), json::nothing);
     }
 
     private static void run(JsonWriter json, CronRun run) {
@@ -157,8 +173,9 @@ final class ProcessJson {
         json.name("restart_intensity").object();
         json.name("restarts").number(specification.restartsMax());
         json.name("within").text(duration(specification.withinMillis()));
-        if (specification.onLimit() != ProcessSpecification.OnLimit.DEFAULT) {
-            // The default depends on the limit, so a client that edits the limit must not send it back.
+        if (specification.onLimit() != OnLimit.DEFAULT
+                || specification.isRetried() != (OnLimit.usual(specification.restart()) == OnLimit.RETRY)) {
+            // The default depends on restart, so a client that edits that field must not send the default back.
             json.name("on_limit").text(specification.isRetried() ? "retry" : "fail");
         }
         json.end();

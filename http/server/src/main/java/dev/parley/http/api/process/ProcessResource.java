@@ -44,11 +44,13 @@ import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Process;
 import io.javalin.http.Context;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
@@ -61,8 +63,10 @@ public final class ProcessResource implements Resource {
 
     private final ProcessService desk;
     private final ProcessWait waiting;
+    private final LongSupplier epochMillis;
 
-    public ProcessResource(ProcessService desk, ProcessWait waiting) {
+    public ProcessResource(ProcessService desk, ProcessWait waiting, LongSupplier epochMillis) {
+        this.epochMillis = epochMillis;
         this.desk = desk;
         this.waiting = waiting;
     }
@@ -105,21 +109,24 @@ public final class ProcessResource implements Resource {
     // -- registering ----------------------------------------------------------------------------------------------
 
     private Answer put(Context ctx) {
-        return save(ctx, ProcessCommand.PutProcess::new);
+        return save(ctx, SpecificationRules::register, ProcessCommand.PutProcess::new);
     }
 
     private Answer update(Context ctx) {
-        return save(ctx, ProcessCommand.UpdateProcess::new);
+        return save(ctx, SpecificationRules::replace, ProcessCommand.UpdateProcess::new);
     }
 
-    private Answer save(Context ctx, BiFunction<String, ProcessSpecification, Command.Conditional> commandOf) {
+    private Answer save(
+            Context ctx,
+            BiFunction<SpecificationRules, SpecificationBody.Given, ProcessSpecification> rule,
+            BiFunction<String, ProcessSpecification, Command.Conditional> commandOf) {
         ApiRequest request = ApiRequest.of(ctx);
         String name = ResourceNames.ofPath(ctx.pathParam("name"));
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(BODY_BYTES_MAX);
-        ProcessSpecification specification = JsonObject.read(
+        SpecificationBody.Given given = JsonObject.read(
                 request,
                 content,
                 body -> SpecificationBody.read(
@@ -129,23 +136,29 @@ public final class ProcessResource implements Resource {
                         desk.kinds(),
                         false,
                         List.of()));
-        Command command = conditions.before(commandOf.apply(name, specification));
+        Command command = conditions.before(commandOf.apply(name, rule.apply(rules(request, name), given)));
         Result result = request.replica().submit(companions.submission(command, request, content), timeout);
         Outcome.ProcessStored stored = stored(result, command);
         Answer answer = answer(request, name, stored, ProcessWait.Goal.REGISTERED, waiting.deadline(timeout));
         return located(answer, result, stored, "/v1/processes/" + name);
     }
 
+    private SpecificationRules rules(ApiRequest request, String name) {
+        return SpecificationRules.of(request.replica(), name, epochMillis.getAsLong());
+    }
+
     private record Singleton(ProcessCommand.PutProcess command, ProcessWait.Goal goal) {}
 
-    private Singleton singleton(JsonObject body, JsonNode node) {
+    private Singleton singleton(ApiRequest request, JsonObject body, JsonNode node) {
         List<String> fields = new ArrayList<>(SpecificationBody.FIELDS);
         fields.addAll(List.of("name", "wait_for"));
         body.only(fields);
         ProcessWait.Goal goal = goal(body);
-        ProcessSpecification specification =
+        SpecificationBody.Given given =
                 SpecificationBody.read(body, node, "", desk.kinds(), true, nameFaults(node, ""));
-        return new Singleton(new ProcessCommand.PutProcess(node.get("name").stringValue(null), specification), goal);
+        String name = node.get("name").stringValue(null);
+        return new Singleton(
+                new ProcessCommand.PutProcess(name, rules(request, name).register(given)), goal);
     }
 
     private Answer start(Context ctx) {
@@ -154,7 +167,8 @@ public final class ProcessResource implements Resource {
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(BODY_BYTES_MAX);
-        Singleton singleton = JsonObject.read(request, content, body -> singleton(body, JsonReader.read(content)));
+        Singleton singleton =
+                JsonObject.read(request, content, body -> singleton(request, body, JsonReader.read(content)));
         String name = singleton.command().name();
         Command command = conditions.before(singleton.command());
         long deadline = waiting.deadline(timeout);
@@ -294,14 +308,18 @@ public final class ProcessResource implements Resource {
             ProcessStatus found = standing.orElseThrow(() -> read.mark(ProcessAnswers.noSuchProcess(name)));
             boolean cron = found.process().specification().kind().equals(Cron.KIND);
             JsonWriter json = new JsonWriter(1_024);
-            ProcessJson.write(json, found, cron ? Optional.of(CronRun.of(read.view(), name)) : Optional.empty());
+            ProcessJson.write(json, found, now(), cron ? Optional.of(CronRun.of(read.view(), name)) : Optional.empty());
             return read.mark(Answer.json(200, json).etagForWrites(found.revision()));
         }
     }
 
-    static Answer answer(int status, ProcessStatus standing) {
+    private Instant now() {
+        return Instant.ofEpochMilli(epochMillis.getAsLong());
+    }
+
+    private Answer answer(int status, ProcessStatus standing) {
         JsonWriter json = new JsonWriter(1_024);
-        ProcessJson.write(json, standing);
+        ProcessJson.write(json, standing, now());
         return Answer.json(status, json).etag(standing.revision());
     }
 
@@ -334,7 +352,7 @@ public final class ProcessResource implements Resource {
                 json.nothing();
             }
             json.name("items").array();
-            page.forEach(status -> ProcessJson.write(json, status));
+            page.forEach(status -> ProcessJson.write(json, status, now()));
             caller.markFiltered(json.endArray(), AccessKind.PROCESS);
             return read.mark(Answer.json(200, json.end()));
         }

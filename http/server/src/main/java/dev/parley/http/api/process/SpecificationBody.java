@@ -66,12 +66,19 @@ final class SpecificationBody {
     }
 
     /**
+     * A valid specification, before the {@link SpecificationRules}.
+     *
+     * @param pointer where it stands in the body
+     */
+    record Given(ProcessSpecification specification, boolean namesOnLimit, String pointer) {}
+
+    /**
      * @param pointer where the specification stands in the body
      * @param singleton whether it can only run once
      * @param more faults found already
      * @throws Problem 400 for a field that is not known, 422 with every other fault
      */
-    static ProcessSpecification read(
+    static Given read(
             JsonObject known, JsonNode body, String pointer, Kinds kinds, boolean singleton, List<Kind.Fault> more) {
         requireKnown(known);
         var reader = new SpecificationBody(body, pointer, kinds);
@@ -80,7 +87,8 @@ final class SpecificationBody {
         if (!reader.faults.isEmpty()) {
             throw problem(reader.faults);
         }
-        return specification.orElseThrow();
+        return new Given(
+                specification.orElseThrow(), body.path("restart_intensity").has("on_limit"), pointer);
     }
 
     private static void requireKnown(JsonObject body) {

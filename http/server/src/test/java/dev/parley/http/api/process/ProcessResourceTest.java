@@ -263,7 +263,7 @@ final class ProcessResourceTest {
     void whatCrashesTooOftenHasFailed() {
         HttpReply reply = server.post(
                 "/v1/singletons?timeout=30s",
-                "{\"name\":\"crash\",\"kind\":\"crashing\",\"wait_for\":\"none\",\"restart_intensity\":{\"restarts\":0,\"within\":\"1m\"}}");
+                "{\"name\":\"crash\",\"kind\":\"crashing\",\"wait_for\":\"none\",\"restart_intensity\":{\"restarts\":0,\"on_limit\":\"fail\"}}");
         assertEquals(202, reply.status(), reply::toString);
         JsonNode failed = await("crash", "failed");
         assertTrue(failed.get("last_failure").asString().contains("crashed on purpose"), failed::toString);
