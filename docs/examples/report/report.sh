@@ -8,8 +8,9 @@ marker=/v1/kv/reports/done/$day
 # Sends a request for the marker to each node in PARLEY_ENDPOINT until one of them answers, and prints the status.
 # Both requests of this script are safe to repeat.
 request() {
-  for node in $(echo "${PARLEY_ENDPOINT:-http://127.0.0.1:7070}" | tr , ' '); do
-    status=$(curl -gsS --max-time 5 -o /dev/null -w '%{http_code}' ${PARLEY_CA_FILE:+--cacert "$PARLEY_CA_FILE"} \
+  for node in $(echo "${PARLEY_ENDPOINT:-127.0.0.1:7070}" | tr , ' '); do
+    status=$(curl -gsS --max-time 5 -o /dev/null -w '%{http_code}' \
+      ${PARLEY_CA_FILE:+--cacert "$PARLEY_CA_FILE" --proto-default https} \
       ${PARLEY_ACCESS_FILE:+-H "@$PARLEY_ACCESS_FILE"} "$@" "${node%/}$marker") || continue
     [ "$status" -ge 500 ] || break
   done

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.net.URI;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +19,16 @@ final class EndpointTextTest {
         "HTTPS://n1:7070, https://n1:7070"
     })
     void theSchemeIsOptional(String text, URI expected) {
-        assertEquals(expected, new EndpointText().convert(text));
+        assertEquals(expected, new EndpointText(Map.of("PARLEY_CA_FILE", "")).convert(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PARLEY_CA_FILE", "PARLEY_CERTIFICATE_FILE"})
+    void aCaFileOrACertificateMakesHttpsTheDefaultScheme(String variable) {
+        var endpoints = new EndpointText(Map.of(variable, "a.pem"));
+
+        assertEquals(URI.create("https://n1:7070"), endpoints.convert("n1:7070"));
+        assertEquals(URI.create("http://n1:7070"), endpoints.convert("http://n1:7070"));
     }
 
     @ParameterizedTest

@@ -15,13 +15,15 @@ import java.util.regex.Pattern;
 
 /** How a client finds the nodes, proves who it is, and how long it waits. Immutable. */
 public final class ClientSettings {
-    private static final String ENDPOINT_DEFAULT = "http://127.0.0.1:7070";
+    private static final String ENDPOINT_DEFAULT = "127.0.0.1:7070";
     private static final Pattern SCHEME = Pattern.compile("^[A-Za-z]+://.*");
     private static final Pattern LABEL =
             Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}/)?[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
-    private final List<URI> endpoints;
+    /** As they were given, because their default scheme depends on files that may be set later. */
+    private final List<String> endpoints;
+
     private final Files files;
     private final String name;
     private final Map<String, String> labels;
@@ -33,7 +35,7 @@ public final class ClientSettings {
     record Files(Optional<Path> access, ClientCertificates tls) {}
 
     private ClientSettings(
-            List<URI> endpoints,
+            List<String> endpoints,
             Files files,
             String name,
             Map<String, String> labels,
@@ -52,14 +54,18 @@ public final class ClientSettings {
     /**
      * Settings for these nodes of one cluster.
      *
-     * @param endpoints at least one, such as {@code https://10.0.0.1:7070} or {@code 10.0.0.1:7070}
+     * @param endpoints at least one, such as {@code https://10.0.0.1:7070} or {@code 10.0.0.1:7070}. The default scheme is {@code https}
+     *     if the settings get a CA file or a certificate, and otherwise {@code http}
      */
     public static ClientSettings of(String... endpoints) {
         if (endpoints.length == 0) {
             throw new IllegalArgumentException("at least one endpoint is required");
         }
+        for (String endpoint : endpoints) {
+            endpoint(endpoint, "http");
+        }
         return new ClientSettings(
-                Arrays.stream(endpoints).map(ClientSettings::endpoint).toList(),
+                List.of(endpoints),
                 new Files(Optional.empty(), ClientCertificates.NONE),
                 hostName(),
                 Map.of(),
@@ -69,7 +75,7 @@ public final class ClientSettings {
     }
 
     /**
-     * The settings of the command line: {@code PARLEY_ENDPOINT} (several with commas, else {@code http://127.0.0.1:7070}), {@code
+     * The settings of the command line: {@code PARLEY_ENDPOINT} (several with commas, else {@code 127.0.0.1:7070}), {@code
      * PARLEY_ACCESS_FILE}, {@code PARLEY_CA_FILE}, {@code PARLEY_CERTIFICATE_FILE}, {@code PARLEY_CERTIFICATE_KEY_FILE} and {@code
      * PARLEY_CERTIFICATE_PASSWORD_FILE}. {@code PARLEY_CLIENT} holds the instance's name and labels, as in {@code web-1,zone=a}.
      */
@@ -122,9 +128,9 @@ public final class ClientSettings {
                 .map(Path::of);
     }
 
-    private static URI endpoint(String text) {
+    private static URI endpoint(String text, String defaultScheme) {
         String given = text.strip();
-        String url = (SCHEME.matcher(given).matches() ? given : "http://" + given).replaceFirst("/+$", "");
+        String url = (SCHEME.matcher(given).matches() ? given : defaultScheme + "://" + given).replaceFirst("/+$", "");
         try {
             URI uri = URI.create(url);
             String scheme = uri.getScheme().toLowerCase(Locale.ROOT);
@@ -139,7 +145,7 @@ public final class ClientSettings {
                         + " alias or the IP address"
                 : "";
         throw new IllegalArgumentException(
-                "an endpoint must be a URL such as " + ENDPOINT_DEFAULT + ", was " + text + hint);
+                "an endpoint must be a URL such as http://" + ENDPOINT_DEFAULT + ", was " + text + hint);
     }
 
     private static String hostName() {
@@ -256,7 +262,9 @@ public final class ClientSettings {
     }
 
     List<URI> endpoints() {
-        return endpoints;
+        ClientCertificates tls = files.tls();
+        String scheme = tls.authorities().isPresent() || tls.certificate().isPresent() ? "https" : "http";
+        return endpoints.stream().map(given -> endpoint(given, scheme)).toList();
     }
 
     Files files() {

@@ -22,7 +22,7 @@ class ClientSettingsTest {
                 "ca.pem",
                 "PARLEY_ACCESS_FILE",
                 ""));
-        assertEquals(List.of(URI.create("https://10.0.0.1:7070"), URI.create("http://n2:7070")), settings.endpoints());
+        assertEquals(List.of(URI.create("https://10.0.0.1:7070"), URI.create("https://n2:7070")), settings.endpoints());
         assertEquals(
                 new ClientSettings.Files(
                         Optional.empty(),
@@ -32,6 +32,24 @@ class ClientSettingsTest {
         assertEquals(
                 List.of(URI.create("http://127.0.0.1:7070")),
                 ClientSettings.fromEnvironment(Map.of("PARLEY_ENDPOINT", "")).endpoints());
+    }
+
+    @Test
+    void aCaFileOrACertificateMakesHttpsTheDefaultScheme() {
+        ClientSettings plain = ClientSettings.of("n1:7070", "http://n2:7070");
+        Path file = Path.of("a.pem");
+
+        assertEquals(
+                "[http://n1:7070, http://n2:7070]",
+                plain.withAccessFile(file).endpoints().toString());
+        for (ClientSettings secure :
+                List.of(plain.withCaFile(file), plain.withCertificateFile(file).withName("a"))) {
+            assertEquals("[https://n1:7070, http://n2:7070]", secure.endpoints().toString());
+        }
+        assertEquals(
+                List.of(URI.create("https://127.0.0.1:7070")),
+                ClientSettings.fromEnvironment(Map.of("PARLEY_CA_FILE", "a.pem"))
+                        .endpoints());
     }
 
     @Test

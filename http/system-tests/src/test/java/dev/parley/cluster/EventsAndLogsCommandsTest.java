@@ -40,7 +40,7 @@ final class EventsAndLogsCommandsTest {
             // A heartbeat has output only when its writes are refused.
             byte[] guard = "{\"prefix\":\"beat\"}".getBytes(StandardCharsets.UTF_8);
             new NodeRequest(
-                            NodeUrl.parseList("node", "127.0.0.1:" + port),
+                            NodeUrl.parseList("node", "127.0.0.1:" + port, false),
                             "PUT",
                             "/v1/locks/a/guards/a",
                             guard,

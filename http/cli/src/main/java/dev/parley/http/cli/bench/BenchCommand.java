@@ -47,8 +47,8 @@ public final class BenchCommand extends PrintingCommand {
             split = ",",
             paramLabel = "<url>",
             description = "Comma-separated URLs of the nodes to benchmark. Default: PARLEY_ENDPOINT, or "
-                    + NodeUrl.DEFAULT + " if that is not set.")
-    private List<String> targets = List.of(NodeUrl.DEFAULT);
+                    + NodeUrl.DEFAULT_ADDRESS + " if that is not set.")
+    private List<String> targets = List.of(NodeUrl.DEFAULT_ADDRESS);
 
     @Option(
             names = "--workload",
@@ -292,15 +292,13 @@ public final class BenchCommand extends PrintingCommand {
     /** As the other commands get in: by the certificates and the token that the environment names. */
     private BenchAccess access() {
         List<NodeUrl> nodes =
-                targets.stream().flatMap(url -> NodeUrl.parse(url).stream()).toList();
+                targets.stream().flatMap(url -> parse(url).stream()).toList();
         String header = new TokenLookup()
                 .headers(terminal.environment(), nodes).entrySet().stream()
                         .map(each -> each.getKey() + ": " + each.getValue() + "\r\n")
                         .collect(Collectors.joining());
-        long secure = targets.stream()
-                .filter(url -> url.regionMatches(true, 0, "https:", 0, 6))
-                .count();
-        if (secure > 0 && secure < targets.size()) {
+        long secure = nodes.stream().filter(NodeUrl::isTls).count();
+        if (secure > 0 && secure < nodes.size()) {
             throw usageError("all URLs in --target must have the same scheme, either http:// or https://");
         }
         return new BenchAccess(
@@ -333,8 +331,12 @@ public final class BenchCommand extends PrintingCommand {
                         () -> usageError(flag + " must be a whole number and a unit, such as 10s, but was " + text));
     }
 
+    private Optional<NodeUrl> parse(String target) {
+        return NodeUrl.parse(target, DefaultTls.hasFiles(terminal.environment()));
+    }
+
     private InetSocketAddress address(String url) {
-        URI uri = NodeUrl.parse(url)
+        URI uri = parse(url)
                 .map(NodeUrl::uri)
                 .orElseThrow(
                         () -> usageError("--target must be a URL such as " + NodeUrl.DEFAULT + ", but was " + url));

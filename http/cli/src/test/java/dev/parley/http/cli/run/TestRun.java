@@ -29,7 +29,7 @@ final class TestRun implements AutoCloseable {
         environment.put("PATH", System.getenv("PATH"));
         List<String> words = new ArrayList<>(arguments);
         words.addAll(List.of("--", "sh", "-c", "exec >/dev/null 2>&1 </dev/null; " + script));
-        var nodes = new ConfigNodes(terminal(environment), NodeUrl.parseList("--endpoint", endpoints));
+        var nodes = new ConfigNodes(terminal(environment), NodeUrl.parseList("--endpoint", endpoints, false));
         loop = new RunLoop(options(words), environment, nodes, log::add);
         exitCode = new FutureTask<>(() -> {
             try (loop) {

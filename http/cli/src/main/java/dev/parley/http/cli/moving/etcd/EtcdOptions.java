@@ -2,6 +2,7 @@ package dev.parley.http.cli.moving.etcd;
 
 import dev.parley.coordination.tls.ClientTls;
 import dev.parley.coordination.tls.CredentialFiles;
+import dev.parley.http.cli.shared.client.DefaultTls;
 import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -55,8 +56,11 @@ public final class EtcdOptions {
         Optional<String> login = inUrl.find() && user.isEmpty()
                 ? Optional.of(percentDecoded(inUrl.group(1)))
                 : given(user, environment, "ETCDCTL_USER");
+        Optional<SSLContext> tls = tls(environment);
+        // Parley's files may be meant for Parley alone, so they decide only if a password is at stake.
+        boolean hasTlsFiles = tls.isPresent() || (login.isPresent() && DefaultTls.hasFiles(environment));
         var gateway =
-                new HttpGateway("etcd", NodeUrl.parseList("--from", inUrl.replaceAll("")), tls(environment), Map::of);
+                new HttpGateway("etcd", NodeUrl.parseList("--from", inUrl.replaceAll(""), hasTlsFiles), tls, Map::of);
         if (login.isEmpty()) {
             return gateway;
         }

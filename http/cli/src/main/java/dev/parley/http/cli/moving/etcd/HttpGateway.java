@@ -78,7 +78,10 @@ public record HttpGateway(
             String cause = why.startsWith("cannot establish a TLS connection")
                     ? why.substring(0, why.lastIndexOf(')') + 1) + "; "
                     : "";
-            hint = " (" + cause + (isEtcd() ? "check --cacert, --cert and --key)" : "check PARLEY_CA_FILE)");
+            hint = " (" + cause
+                    + (isEtcd()
+                            ? "check --cacert, --cert and --key, or use http:// if etcd does not use TLS)"
+                            : "check PARLEY_CA_FILE)");
         }
         return program + " does not respond at " + places + hint;
     }

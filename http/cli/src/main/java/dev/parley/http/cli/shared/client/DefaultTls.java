@@ -26,6 +26,12 @@ public final class DefaultTls {
 
     private DefaultTls() {}
 
+    /** Whether the environment names a CA file or a certificate. */
+    public static boolean hasFiles(Map<String, String> environment) {
+        return file(environment, CA_FILE).isPresent()
+                || file(environment, CERTIFICATE_FILE).isPresent();
+    }
+
     /** The usual files apply where the environment names none. Without any files, the default stays as it is. */
     static void install(
             Map<String, String> environment, List<Path> usualAuthorities, Optional<CredentialFiles> usualCertificate) {

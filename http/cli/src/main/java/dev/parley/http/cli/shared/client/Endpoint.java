@@ -21,14 +21,15 @@ public final class Endpoint implements SharedJson {
             names = "--endpoint",
             paramLabel = "<url>",
             description = "The URL or host:port of a node, or a comma-separated list for failover. Default:"
-                    + " PARLEY_ENDPOINT if set, otherwise " + NodeUrl.DEFAULT + ".")
+                    + " PARLEY_ENDPOINT if set, otherwise " + NodeUrl.DEFAULT_ADDRESS
+                    + ". The default scheme is https with a CA file or a certificate, and otherwise http.")
     private String url = "";
 
     final CommentOption comment = new CommentOption();
 
     private final TokenLookup tokens = new TokenLookup();
 
-    private String usualUrls = NodeUrl.DEFAULT;
+    private String usualUrls = NodeUrl.DEFAULT_ADDRESS;
     private List<Path> usualAuthorities = List.of();
     private Optional<CredentialFiles> usualCertificate = Optional.empty();
 
@@ -63,7 +64,11 @@ public final class Endpoint implements SharedJson {
     public List<NodeUrl> nodes(Terminal terminal) {
         String variable = terminal.environment().getOrDefault(VARIABLE, "");
         String chosen = url.isEmpty() ? variable : url;
-        return NodeUrl.parseList(url.isEmpty() ? VARIABLE : "--endpoint", chosen.isEmpty() ? usualUrls : chosen);
+        boolean hasTlsFiles = DefaultTls.hasFiles(terminal.environment())
+                || !usualAuthorities.isEmpty()
+                || usualCertificate.isPresent();
+        return NodeUrl.parseList(
+                url.isEmpty() ? VARIABLE : "--endpoint", chosen.isEmpty() ? usualUrls : chosen, hasTlsFiles);
     }
 
     /** Turns failover off, for a command whose further requests are about the node that has just answered. */

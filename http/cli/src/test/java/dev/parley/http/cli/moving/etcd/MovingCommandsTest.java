@@ -203,7 +203,21 @@ final class MovingCommandsTest {
         environment.put(
                 "ETCDCTL_KEY",
                 Files.writeString(directory.resolve("a.key"), client.keyPem()).toString());
-        run(ExitCode.OK, "import", "etcd", "--from", from, "--cacert", ca.toString());
+        run(ExitCode.OK, "import", "etcd", "--from", from.replace("https://", ""), "--cacert", ca.toString());
+    }
+
+    @Test
+    void parleysCaFileChoosesTlsForEtcdOnlyIfAPasswordIsSent() throws Exception {
+        Path ca = Files.writeString(
+                directory.resolve("ca.pem"), TestCertificate.root("ca", 9).pem());
+        environment.put("PARLEY_CA_FILE", ca.toString());
+        environment.put("PARLEY_ENDPOINT", "http://127.0.0.1:" + parley.port());
+        String from = "127.0.0.1:" + started(TestServer.start()).port();
+
+        run(ExitCode.OK, "import", "etcd", "--from", from);
+        String said = run(ExitCode.UNAVAILABLE, "import", "etcd", "--from", from, "--user", "ann:secret");
+
+        assertTrue(said.contains("https://" + from) && said.contains("use http://"), said);
     }
 
     private String stub(HttpHandler handler) throws Exception {

@@ -153,6 +153,24 @@ final class NodeRequestTest {
                 .assertFails(ExitCode.FAILED, "tls/missing does not exist (set in " + variable + ")");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"PARLEY_CA_FILE", "PARLEY_CERTIFICATE_FILE"})
+    void aCaFileOrACertificateMakesHttpsTheDefaultScheme(String variable) {
+        assertEquals("[https://n1:7070, http://n2:7070]", nodes("n1:7070,http://n2:7070", Map.of(variable, "a.pem")));
+        assertEquals("[https://127.0.0.1:7070]", nodes("", Map.of(variable, "a.pem")));
+        assertEquals("[http://n1:7070]", nodes("n1:7070", Map.of(variable, "")));
+    }
+
+    private String nodes(String endpoint, Map<String, String> environment) {
+        var terminal = Terminal.of(
+                InputStream.nullInputStream(),
+                StreamKind.OTHER,
+                new StandardOutput(out, StreamKind.OTHER),
+                err,
+                environment);
+        return Endpoint.at(endpoint).nodes(terminal).toString();
+    }
+
     @Test
     void whoCannotBeReachedIsPassedOver() {
         assertEquals(ExitCode.OK, run(gone + ", http://" + address(right), "kv", "get", "k"), err.toString());

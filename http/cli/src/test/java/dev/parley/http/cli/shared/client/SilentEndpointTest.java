@@ -82,7 +82,8 @@ final class SilentEndpointTest {
     void aReadLeavesASilentNodeWithoutWaitingForItsTimeout(String scheme) {
         server.put("/v1/kv/read", "value");
         hang();
-        var nodes = NodeUrl.parseList("nodes", scheme + "://" + front.connectString() + ",127.0.0.1:" + server.port());
+        var nodes = NodeUrl.parseList(
+                "nodes", scheme + "://" + front.connectString() + ",127.0.0.1:" + server.port(), false);
         var request = new NodeRequest(nodes, "GET", "/v1/kv/read", new byte[0], Map.of(), Duration.ofDays(1));
         eventually(() ->
                 request.send(NodeAnswer::read, FailureMessages::refused).text().equals("value"));
