@@ -56,8 +56,8 @@
   #directory: ./data/node
 
 #http:
-  # The address on which the node listens. Until access control is enforced, anyone who can reach this address
-  # can read and write everything.
+  # The address on which the node listens. Clients on other machines need TLS and enforced access control,
+  # unless http.allow-plaintext is true.
   # An address, PARLEY_HTTP_ADDRESS
   #address: 127.0.0.1
 
@@ -77,9 +77,9 @@
   # A list, PARLEY_HTTP_HOSTS
   #hosts:
 
-  # Confirms that other machines are meant to reach this node without TLS or access control, for example on a
-  # private network. If false, the node still serves them, but logs a warning every hour and reports
-  # parley_exposed 1.
+  # Serves clients on other machines even without TLS or enforced access control, for example on a private
+  # network. Without enforcement, anyone who can reach the node can then read and write everything. If false,
+  # such clients get 503 not-secured.
   # True or false, PARLEY_HTTP_ALLOW_PLAINTEXT
   #allow-plaintext: false
 

@@ -124,6 +124,9 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
             - name: PARLEY_HTTP_ADVERTISE_URL
               value: http://$(POD_NAME).parley-members:7070
+            # Only the NetworkPolicy keeps strangers out.
+            - name: PARLEY_HTTP_ALLOW_PLAINTEXT
+              value: "true"
             # A terminating pod keeps serving until the proxies have stopped routing to it.
             - name: PARLEY_HTTP_STOP_DELAY
               value: 5s

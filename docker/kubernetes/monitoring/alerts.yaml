@@ -88,7 +88,7 @@ spec:
         - alert: ParleyExposed
           expr: parley_exposed == 1
           for: 5m
-          annotations: {summary: "{{ or $labels.pod $labels.instance }} accepts unencrypted connections or does not enforce access control."}
+          annotations: {summary: "{{ or $labels.pod $labels.instance }} refuses clients on other machines, because it lacks TLS or enforced access control."}
         - alert: ParleyAuditIncomplete
           expr: increase(parley_audit_dropped_total[10m]) > 0
           annotations: {summary: "Requests are missing from the audit log of {{ or $labels.pod $labels.instance }}."}

@@ -258,6 +258,8 @@ public final class Docker implements Cluster {
         settings.put("PARLEY_CLUSTER_ID", "consistency");
         settings.put("PARLEY_CLUSTER_SECRET", SECRET);
         settings.put("PARLEY_HTTP_ADVERTISE_URL", scheme + name + ":" + HTTP_PORT);
+        // Through a published port, the suite's clients come from another machine.
+        settings.putIfAbsent("PARLEY_HTTP_ALLOW_PLAINTEXT", Boolean.toString(!kind.secure()));
         settings.putIfAbsent("PARLEY_PROCESSES_CALLBACK_HOSTS", suiteAddress());
         // With access control, a node calls a private address only if this setting lists it too.
         settings.putIfAbsent("PARLEY_HOOKS_NETWORKS", suiteAddress() + "/32");

@@ -43,11 +43,7 @@ final class SuiteAccess {
                     http, withSecret.apply("/v1/access/tokens").POST(BodyPublishers.ofString("{\"user\":\"suite\"}")));
             ClusterCredentials credentials = anonymous.withToken(
                     JsonParser.parse(created).get("token").asText(), directory.resolve("suite.access"));
-            send(
-                    http,
-                    credentials
-                            .authorize(request.apply("/v1/access"))
-                            .PUT(BodyPublishers.ofString("{\"mode\":\"enforce\"}")));
+            send(http, withSecret.apply("/v1/access").PUT(BodyPublishers.ofString("{\"mode\":\"enforce\"}")));
             return credentials;
         } catch (IOException failed) {
             throw new ClusterException("could not enforce access control: " + failed + "\n" + node.log(), failed);

@@ -27,6 +27,10 @@ final class EndpointRefusal {
                             : name
                                     + " requires a client certificate; set PARLEY_CERTIFICATE_FILE to a file with a certificate and its key");
         }
+        if (error.contains("not-secured")) {
+            return Optional.of(name + " serves other machines only over TLS and with enforced access control;"
+                    + " secure the cluster, or set http.allow-plaintext on its nodes");
+        }
         if (reply.status() == 401) {
             return Optional.of(
                     node.credentials().environment().containsKey("PARLEY_ACCESS_FILE")

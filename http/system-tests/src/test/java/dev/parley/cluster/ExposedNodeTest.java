@@ -7,9 +7,6 @@ import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
 import dev.parley.http.cli.fixture.CommandRun;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node that listens on every address tells its operator. */
+/** Whom a node that listens on the network serves, and what it tells its operator. */
 @Tag("extended")
 final class ExposedNodeTest {
     private static final String SECRET = "the-secret-of-this-node";
@@ -35,12 +32,8 @@ final class ExposedNodeTest {
                 var node = start()) {
             node.awaitLine(line -> line.startsWith("ready "));
             assertEquals(1, exposed(client));
-            ParleyProcess.await(
-                    "warning of plain text",
-                    () -> warns("unencrypted connections", "parley cert create", "--tls.mode require"));
-            ParleyProcess.await(
-                    "warning of rights",
-                    () -> warns("read and write everything", "parley admin", "parley access enforce"));
+            ParleyProcess.await("the remedy", () -> node.err().toString().contains("http.allow-plaintext"));
+            assertEquals(201, client.put(port, "from-this-machine", "").status());
 
             put(client, "/v1/access/users/ann", "{\"roles\":[\"root\"],\"password\":\"that-of-ann\"}");
             put(client, "/v1/access", "{\"mode\":\"enforce\"}");
@@ -52,8 +45,40 @@ final class ExposedNodeTest {
                 var node = start("--tls.directory=pki/n1/tls", "--tls.mode=require")) {
             node.awaitLine(line -> line.startsWith("ready "));
             assertEquals(0, exposed(client));
-            put(client, "/v1/access", "{\"mode\":\"off\"}");
-            assertEquals(1, exposed(client));
+            assertEquals(
+                    409,
+                    client.send(port, "PUT", "/v1/access", "{\"mode\":\"off\"}", PROOF)
+                            .status());
+        }
+    }
+
+    @Test
+    void aClientInAnotherNetworkNamespaceIsServedOnlyWithTheSetting() throws Exception {
+        // The node runs in a network of its own, which a second one is linked to, so the machine's network stays as it
+        // is.
+        String script = """
+                set -e
+                ip link set lo up
+                unshare --net sleep 600 & other=$!
+                trap 'kill $other $node; wait' EXIT
+                while [ "$(readlink /proc/$other/ns/net)" = "$(readlink /proc/$$/ns/net)" ]; do sleep 0.1; done
+                there() { nsenter --target $other --net "$@"; }
+                ip link add here type veth peer name there netns $other
+                ip address add 192.0.2.1/24 dev here && ip link set here up
+                there ip address add 192.0.2.2/24 dev there && there ip link set there up
+                for allowed in false true; do
+                  "$@" node --data=$allowed --address=192.0.2.1 --http.allow-plaintext=$allowed >$allowed.out 2>&1 & node=$!
+                  until there curl -q --noproxy '*' -fs -o /dev/null 192.0.2.1:7070/readyz; do kill -0 $node; sleep 0.2; done
+                  put="curl -q --noproxy 192.0.2.1 -s -o /dev/null -w %{http_code} -X PUT 192.0.2.1:7070/v1/kv"
+                  echo "allowed=$allowed local=$($put/a) remote=$(there $put/b)"
+                  kill $node; wait $node || true; node=
+                done
+                """;
+        List<String> words = new ArrayList<>(List.of("--net", "bash", "-c", script, "bash"));
+        words.addAll(ParleyProcess.java());
+        try (var run = ParleyProcess.startOther(directory, "unshare", words.toArray(String[]::new))) {
+            assertEquals(0, run.awaitExit(ParleyProcess.PATIENCE), run::output);
+            assertEquals(List.of("allowed=false local=201 remote=503", "allowed=true local=201 remote=201"), run.out());
         }
     }
 
@@ -85,15 +110,5 @@ final class ExposedNodeTest {
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private boolean warns(String... words) {
-        try {
-            return Files.readAllLines(directory.resolve("data/parley.log")).stream()
-                    .anyMatch(line ->
-                            line.contains("WARN") && List.of(words).stream().allMatch(line::contains));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
     }
 }

@@ -13,6 +13,7 @@ import dev.parley.http.server.AddressUnavailable;
 import dev.parley.http.server.ParleyHttp;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Where a node listens, and by which names it is addressed. */
@@ -55,7 +56,8 @@ record HttpPort(NodeConfig config, String version) {
                 .withAdmission(new HttpConfig.Admission(
                         config.requiresClientCertificates(),
                         config.http().opensMetrics(),
-                        config.tls().filter(TlsSettings::commonNameAsUser).isPresent()));
+                        config.tls().filter(TlsSettings::commonNameAsUser).isPresent(),
+                        config.restrictsOtherMachines() ? Optional.of(LocalAddress::isOwn) : Optional.empty()));
         try {
             return ParleyHttp.listen(http, services, audit, mark, mayServeGrpc);
         } catch (AddressUnavailable unavailable) {

@@ -121,6 +121,11 @@ public final class Node implements AutoCloseable {
                 + parts.runtime().replica().status().appliedIndex();
     }
 
+    /** Whether the node refuses clients on other machines, because it lacks TLS or enforced access control. */
+    public boolean isExposed() {
+        return parts.state().isExposed();
+    }
+
     /** Why the node refuses writes that take space; empty while its disk has enough. */
     public Optional<DiskShortage> diskShortage() {
         return parts.state().diskShortage();

@@ -264,7 +264,6 @@ final class NodeAssembly {
         NodeDirectory directory = state.setup().directory();
         runtime.loops().startUnlisted("stall-guard", () -> stallGuard.run(stop));
         runtime.loops().startUnlisted("permissions", () -> directory.keepPrivate(stop));
-        runtime.loops().startUnlisted("exposure", () -> state.exposure().remind(stop));
         runtime.loops().startUnlisted("audit-roots", () -> auditRoots.run(stop::of));
     }
 

@@ -300,6 +300,7 @@ public final class Routes implements Protocol {
                         node.environment().epochMillis()),
                 new ConfigSchemaResource(configChanges),
                 new InternalResource(node.internal()),
+                access.lockout(),
                 new SnapshotResource(node.internal()),
                 new LinkResource(node.internal(), gossip.mesh(), access::presumeEnforced),
                 new GroupResource(gossip.groups(), nanos, stopping),

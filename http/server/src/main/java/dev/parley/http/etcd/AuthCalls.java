@@ -165,6 +165,9 @@ final class AuthCalls {
     }
 
     private HeaderResponse disable(Empty request, CallScope scope) {
+        access.lockout().objection().ifPresent(objection -> {
+            throw EtcdFailure.of(Code.FAILED_PRECONDITION, objection);
+        });
         return entries.submit(new AccessCommand.SetMode(Mode.OFF.ordinal()), scope);
     }
 

@@ -57,6 +57,7 @@ public enum ProblemType {
     STOPPING(503, "stopping", "The node is stopping"),
     TOO_FEW_VOTES(503, "too-few-votes", "Too few members voted in time"),
     ISSUER_UNAVAILABLE(503, "issuer-unavailable", "The identity provider is unavailable"),
+    NOT_SECURED(503, "not-secured", "The node does not serve other machines without TLS and access control"),
     KEY_MISSING(503, "key-missing", "The node lacks the key for a secret"),
     BROKEN(503, "broken", "The node has a fault that needs an operator"),
     ZOOKEEPER_QUOTA(507, "zookeeper-quota", "ZooKeeper's quota is used up"),

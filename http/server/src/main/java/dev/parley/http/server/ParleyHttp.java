@@ -159,6 +159,9 @@ public final class ParleyHttp implements AutoCloseable {
                 .filter(tls -> config.admission().commonNameAsUser())
                 .ifPresent(tls -> handlers.add(new CertificateUsers(tls)));
         config.tls().ifPresent(tls -> handlers.add(new NodesOnly(tls, errors)));
+        config.admission()
+                .localClients()
+                .ifPresent(local -> handlers.add(new RemoteClientGate(local, access, node, errors)));
         admission.reportTo(meters.limits());
         access.reportTo(meters.limits());
         handlers.addAll(List.of(admission, handler, grpc));

@@ -16,7 +16,7 @@ import org.eclipse.jetty.util.Callback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers with a problem, like the API, what Jetty, {@link CertifiedOnly} or {@link NodesOnly} refuses before {@link ApiHandler} sees it. */
+/** Answers with a problem, like the API, what Jetty or a handler such as {@link CertifiedOnly} refuses before {@link ApiHandler} sees it. */
 final class ServerErrors extends ErrorHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ServerErrors.class);
 

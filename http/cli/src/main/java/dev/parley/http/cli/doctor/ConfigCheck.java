@@ -121,7 +121,9 @@ public final class ConfigCheck {
             }
         } else if (!config.isForThisMachine() && !config.http().allowPlaintext()) {
             findings.add(Diagnosis.warning(
-                    "other machines can reach the node, but its traffic is not encrypted",
+                    config.restrictsOtherMachines()
+                            ? "the node will refuse clients on other machines, because its traffic is not encrypted"
+                            : "other machines can reach the node, but its traffic is not encrypted",
                     "create certificates with parley cert create, or set http.allow-plaintext if this"
                             + " is intended"));
         }

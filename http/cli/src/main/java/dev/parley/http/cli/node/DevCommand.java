@@ -104,6 +104,7 @@ public final class DevCommand implements Runnable {
         if (security.isEmpty() && !url.equals(NodeUrl.DEFAULT) && terminal.errKind() == StreamKind.TERMINAL) {
             terminal.err().println(Endpoint.exportLine(List.of(url)));
         }
+        running.tellIfExposed(terminal.err());
         running.join();
     }
 

@@ -85,6 +85,7 @@ public final class NodeCommand implements Runnable {
             terminal.out()
                     .println("ready node=" + running.node().id() + " url="
                             + config.http().advertiseUrl() + " after=" + DevCommand.sinceStart() + "s");
+            running.tellIfExposed(terminal.err());
             // The log has its own line about the disk, with a time and a level.
             if (!config.logging().isStandardError()) {
                 running.node().diskShortage().ifPresent(shortage -> terminal.err()

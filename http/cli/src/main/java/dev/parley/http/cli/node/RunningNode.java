@@ -134,6 +134,14 @@ final class RunningNode {
         }
     }
 
+    /** The node is ready, so nothing else would show that it is of no use to other machines. */
+    void tellIfExposed(PrintWriter told) {
+        if (node.isExposed()) {
+            told.println("parley: clients on other machines are refused without TLS and enforced access control; see"
+                    + " docs/operating/security.md, or set http.allow-plaintext to true if the network is trusted");
+        }
+    }
+
     private boolean becomesReady() {
         try {
             return node.awaitReady(LOOK_EVERY);

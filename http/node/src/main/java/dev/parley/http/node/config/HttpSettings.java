@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * @param advertiseUrl where others reach this node
  * @param hosts names of this node, beside those that it knows anyway
- * @param allowPlaintext whether other machines are meant to reach it unprotected
+ * @param allowPlaintext whether other machines are served without TLS or enforced access control
  * @param opensMetrics whether {@code /metrics} takes no right
  * @param stopDelay how long the port stays open when the node stops
  * @param corsOrigins {@code *} is any

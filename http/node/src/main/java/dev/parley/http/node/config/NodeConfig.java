@@ -87,6 +87,11 @@ public record NodeConfig(
         return tls.filter(TlsSettings::requiresClientCertificates).isPresent();
     }
 
+    /** Whether clients on other machines can connect, but are served only over TLS and while access control is enforced. */
+    public boolean restrictsOtherMachines() {
+        return !http.isLoopback() && !http.allowPlaintext() && !requiresClientCertificates();
+    }
+
     /** Whether no other machine can connect to any port of the node. */
     public boolean isForThisMachine() {
         return http.isLoopback()

@@ -76,8 +76,8 @@ public enum Setting {
             "http.address",
             SettingType.HOST,
             "127.0.0.1",
-            "The address on which the node listens. Until access control is enforced, anyone who can"
-                    + " reach this address can read and write everything."),
+            "The address on which the node listens. Clients on other machines need TLS and enforced access"
+                    + " control, unless http.allow-plaintext is true."),
     HTTP_PORT("http.port", SettingType.PORT, "7070", "The port on which the node listens."),
     HTTP_ADVERTISE_URL(
             "http.advertise-url",
@@ -97,9 +97,9 @@ public enum Setting {
             "http.allow-plaintext",
             SettingType.BOOLEAN,
             "false",
-            "Confirms that other machines are meant to reach this node without TLS or access control,"
-                    + " for example on a private network. If false, the node still serves them, but logs a"
-                    + " warning every hour and reports parley_exposed 1."),
+            "Serves clients on other machines even without TLS or enforced access control, for example on"
+                    + " a private network. Without enforcement, anyone who can reach the node can then read and"
+                    + " write everything. If false, such clients get 503 not-secured."),
     HTTP_STOP_DELAY(
             "http.stop-delay",
             SettingType.DURATION,

@@ -32,6 +32,15 @@ public final class LocalAddress {
         }
     }
 
+    /** Whether a connection from this address comes from this machine. Looks at the interfaces anew, because their addresses can change. */
+    public static boolean isOwn(InetAddress address) {
+        try {
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException unknown) {
+            return false;
+        }
+    }
+
     /** Whether something else listens there, or an outgoing connection has the port. */
     public static boolean isTaken(String host, int port) {
         try (var socket = new ServerSocket()) {

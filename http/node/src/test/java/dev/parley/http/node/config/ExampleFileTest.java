@@ -61,7 +61,7 @@ final class ExampleFileTest {
     @Test
     void whatAnAddressOpensDependsOnTheRights() {
         String text = ExampleFile.text().replaceAll("\\s+#?\\s*", " ");
-        assertTrue(text.contains("Until access control is enforced, anyone who can reach this address"), text);
+        assertTrue(text.contains("Without enforcement, anyone who can reach the node"), text);
         assertFalse(text.contains("no authentication"), text);
     }
 

@@ -1,13 +1,12 @@
 package dev.parley.http.node.security;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.node.config.ConfigSources;
 import dev.parley.http.node.config.NodeConfig;
-import dev.parley.http.node.security.Exposure.Lack;
 import dev.parley.store.view.Access.Mode;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ExposureTest {
@@ -19,27 +18,27 @@ final class ExposureTest {
         return reachable().flag("tls.directory", "tls").flag("tls.mode", mode);
     }
 
-    private static Set<Lack> lacks(ConfigSources settings, Mode rights) {
-        return Exposure.lacks(NodeConfig.from(settings), rights);
+    private static boolean isExposed(ConfigSources settings, Mode mode) {
+        return Exposure.isThere(NodeConfig.from(settings), mode);
     }
 
     @Test
     void enforcedRightsDoNotMakeUpForPlainText() {
         for (ConfigSources plain : List.of(reachable(), withTls("accept"), withTls("prefer"))) {
-            assertEquals(Set.of(Lack.TLS), lacks(plain, Mode.ENFORCE));
-            assertEquals(Set.of(Lack.TLS, Lack.RIGHTS), lacks(plain, Mode.OFF));
+            assertTrue(isExposed(plain, Mode.ENFORCE));
         }
     }
 
     @Test
     void tlsDoesNotMakeUpForRights() {
-        assertEquals(Set.of(Lack.RIGHTS), lacks(withTls("require"), Mode.OBSERVE));
-        assertEquals(Set.of(), lacks(withTls("require"), Mode.ENFORCE));
+        assertTrue(isExposed(withTls("require"), Mode.OBSERVE));
+        assertFalse(isExposed(withTls("require"), Mode.ENFORCE));
     }
 
     @Test
-    void nothingLacksOnLoopbackOrWhenItIsMeant() {
-        assertEquals(Set.of(), lacks(new ConfigSources(), Mode.OFF));
-        assertEquals(Set.of(), lacks(reachable().flag("http.allow-plaintext", "true"), Mode.OFF));
+    void nothingLacksOnLoopbackWithRequiredCertificatesOrWhenItIsMeant() {
+        assertFalse(isExposed(new ConfigSources(), Mode.OFF));
+        assertFalse(isExposed(withTls("require").flag("tls.client-certificates", "required"), Mode.OFF));
+        assertFalse(isExposed(reachable().flag("http.allow-plaintext", "true"), Mode.OFF));
     }
 }

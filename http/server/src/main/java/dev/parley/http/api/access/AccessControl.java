@@ -59,6 +59,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
     private final UserShares shares = new UserShares(this::enforces);
     private final Tickets tickets;
     private final Issuers issuers;
+    private final LockoutCheck lockout;
     private volatile boolean closed;
 
     private AccessControl(
@@ -68,7 +69,9 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             Tickets tickets,
             InternalAnswers secrets,
             AuditLog audit,
+            LockoutCheck lockout,
             LongSupplier epochMillis) {
+        this.lockout = lockout;
         this.audit = audit;
         this.auditsAlways = audit.isAlwaysOn();
         this.epochMillis = epochMillis;
@@ -109,6 +112,7 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
                 new Tickets(environment.secrets(), environment.epochMillis(), secrets),
                 secrets,
                 audit,
+                new LockoutCheck(config, replica, secrets),
                 environment.epochMillis());
         rights.follow(() -> {
             control.endForbidden();
@@ -179,6 +183,10 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
             }
             answered.accept(answer);
         };
+    }
+
+    public LockoutCheck lockout() {
+        return lockout;
     }
 
     public Issuers issuers() {

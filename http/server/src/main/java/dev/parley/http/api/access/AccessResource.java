@@ -203,6 +203,11 @@ public final class AccessResource implements Resource {
             if (!body.flag("force") && mode == Mode.ENFORCE) {
                 requireOwners(request);
             }
+            if (mode != Mode.ENFORCE) {
+                access.lockout().objection().ifPresent(objection -> {
+                    throw Problem.of(ProblemType.ACCESS_REFUSED, objection);
+                });
+            }
             return new AccessCommand.SetMode(mode.ordinal());
         });
     }

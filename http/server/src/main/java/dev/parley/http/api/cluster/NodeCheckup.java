@@ -231,8 +231,8 @@ public final class NodeCheckup {
         if (facts.isExposed()) {
             findings.add(new NodeFinding(
                     "exposed",
-                    "can be reached from other machines without TLS or without access control",
-                    "see docs/operating/security.md, or set http.allow-plaintext if this is intended"));
+                    "refuses clients from other machines, because it lacks TLS or enforced access control",
+                    "see docs/operating/security.md, or set http.allow-plaintext if the network is trusted"));
         }
         if (audit.dropped() > 0) {
             findings.add(new NodeFinding(

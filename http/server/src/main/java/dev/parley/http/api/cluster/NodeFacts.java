@@ -101,7 +101,7 @@ public interface NodeFacts {
         return Optional.empty();
     }
 
-    /** Whether others than this machine can reach the node unprotected, and nobody has said that this is meant. */
+    /** Whether the node refuses clients on other machines, because it lacks TLS or enforced access control. */
     default boolean isExposed() {
         return false;
     }

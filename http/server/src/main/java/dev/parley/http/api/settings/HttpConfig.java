@@ -5,9 +5,11 @@ import dev.parley.coordination.tls.NodeTls;
 import dev.parley.http.api.poll.EventWriter;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.RequestLimits;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Settings of the HTTP server.
@@ -66,8 +68,18 @@ public record HttpConfig(
      * @param requiresCertificates whether a node with TLS refuses clients that show none
      * @param opensMetrics whether {@code /metrics} takes no right
      * @param commonNameAsUser whether a client's certificate identifies the user with its common name
+     * @param localClients present if clients on other machines need TLS and enforced access control; recognizes the addresses that do not
      */
-    public record Admission(boolean requiresCertificates, boolean opensMetrics, boolean commonNameAsUser) {}
+    public record Admission(
+            boolean requiresCertificates,
+            boolean opensMetrics,
+            boolean commonNameAsUser,
+            Optional<Predicate<InetAddress>> localClients) {
+        /** For a node that treats clients alike wherever they are. */
+        public Admission(boolean requiresCertificates, boolean opensMetrics, boolean commonNameAsUser) {
+            this(requiresCertificates, opensMetrics, commonNameAsUser, Optional.empty());
+        }
+    }
 
     public HttpConfig {
         if (port < 0 || port > 65_535) {
