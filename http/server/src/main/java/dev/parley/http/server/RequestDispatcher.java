@@ -244,6 +244,12 @@ final class RequestDispatcher {
             if (!route.handlers().containsKey(request.method())) {
                 return;
             }
+            // The frames of a WebSocket can be writes too.
+            if (route.fencing() == Route.Fencing.REFUSED
+                    && request.hasHeader(WriteHeaders.FENCE)
+                    && (request.changes() || WebSocketHandshake.isIn(request))) {
+                throw WriteHeaders.fenceRefused();
+            }
             if (request.changes()) {
                 request.requireWhole();
                 if (request.hasHeader(WriteHeaders.COMMENT)) {

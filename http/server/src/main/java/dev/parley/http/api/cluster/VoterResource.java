@@ -3,6 +3,7 @@ package dev.parley.http.api.cluster;
 import dev.parley.coordination.gossip.chat.ChatHealth;
 import dev.parley.coordination.gossip.chat.ChatStatus;
 import dev.parley.coordination.zookeeper.voters.VoterChange;
+import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.cluster.Voters.ChangeResult;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -83,7 +84,9 @@ public final class VoterResource implements Resource {
      */
     void demoteBeforeRemoval(ApiRequest request, String node, Duration timeout) {
         if (facts.voters().haveChanged() && votes(node)) {
-            refuseFence(request);
+            if (request.hasHeader(WriteHeaders.FENCE)) {
+                throw WriteHeaders.fenceRefused(); // ZooKeeper changes the voters, outside the log
+            }
             // Demoting reads no state, so it works even while this member keeps the format level too low.
             change(VoterChange.demote(node), timeout);
         }
@@ -93,14 +96,7 @@ public final class VoterResource implements Resource {
         return facts.voters().count().flatMap(count -> count.seatOf(node)).isPresent();
     }
 
-    private static void refuseFence(ApiRequest request) {
-        if (request.hasHeader("Parley-Fence")) {
-            throw Problem.header("Parley-Fence", "Changing the voters does not support the Parley-Fence header.");
-        }
-    }
-
     private void apply(ApiRequest request, VoterChange change, Duration timeout) {
-        refuseFence(request);
         // A new node serves a moment before it has registered, and a script may promote it at once.
         Duration left = timeout.minus(waitWhile(
                 () -> change.promoted()

@@ -76,6 +76,12 @@ class OpenApiTest {
             "POST /v1/config-reviews/<id>:approve", "no-such-review",
             "POST /v1/config-reviews/<id>:reject", "no-such-review");
 
+    /** These examples find nothing to change, so they submit no command that a fence could stop. */
+    private static final Set<String> WRITE_NOTHING = Set.of(
+            "DELETE /v1/access/users/<name>/holdings",
+            "POST /v1/access/issuers/<name>:reseal",
+            "POST /v1/hooks/<id>:reseal");
+
     /** Waits for a state on a disk, which there is not. */
     private static final String NEEDS_DISK = "GET /v1/backup";
 
@@ -275,7 +281,7 @@ class OpenApiTest {
         assertEquals(Map.of(), wrong);
     }
 
-    /** {@link TestServer} compares every request and answer with the description. */
+    /** {@link TestServer} compares every request and answer with the description. Each write is first sent with a false fence. */
     @Test
     void theExamplesAreAnswered() {
         Map<String, String> wrong = new TreeMap<>();
@@ -287,7 +293,13 @@ class OpenApiTest {
             boolean hasExample =
                     described.notes().has("body") == described.notes().has("example");
             if (hasExample && endsByItself(operation) && !name.equals(NEEDS_DISK)) {
-                HttpReply reply = ask(name, route, described.notes(), told);
+                if (!name.startsWith("GET ")
+                        && route.fencing() != Route.Fencing.NEEDLESS
+                        && !WRITE_NOTHING.contains(name)) {
+                    withFalseFence(name, route, described.notes(), told)
+                            .ifPresent(fault -> wrong.put("fenced " + name, fault));
+                }
+                HttpReply reply = ask(name, route, described.notes(), told, "");
                 String refusal = reply.status() < 400 ? "" : reply.problem();
                 if (!refusal.equals(REFUSED.getOrDefault(name, REFUSED_WITHOUT_USERS.getOrDefault(name, "")))) {
                     wrong.put(name, refusal + " in " + reply.body());
@@ -297,13 +309,61 @@ class OpenApiTest {
         assertEquals(Map.of(), wrong);
     }
 
+    /** Returns what is wrong with the answer. */
+    private static Optional<String> withFalseFence(String name, Route route, JsonNode notes, Map<String, String> told) {
+        HttpReply reply = ask(name, route, notes, new HashMap<>(told), "Parley-Fence: nobodys:1");
+        boolean namesFence = reply.body().contains("Parley-Fence");
+        boolean cannotSucceed = REFUSED.containsKey(name) || REFUSED_WITHOUT_USERS.containsKey(name);
+        boolean isRight = route.fencing() == Route.Fencing.REFUSED
+                ? namesFence && reply.status() == 400
+                : namesFence || cannotSucceed && reply.status() >= 400;
+        return isRight ? Optional.empty() : Optional.of(reply.status() + " " + reply.body());
+    }
+
+    /** Covers the routes that have no description, such as those of etcd's API. */
+    @Test
+    void noWriteOutsideTheLogTakesAFence() {
+        Set<String> needless = new TreeSet<>();
+        for (Route route : TestServer.routes()) {
+            if (route.fencing() == Route.Fencing.NEEDLESS) {
+                needless.add(route.template());
+            } else if (!route.agreed() && !route.template().startsWith("/internal/")) {
+                String path = route.template().replace("<path>", "kv/put").replaceAll("<[a-z]+>", "a");
+                route.handlers().keySet().stream()
+                        .filter(Set.of("PUT", "POST", "DELETE")::contains)
+                        .map(method -> server.send(method, path, "", "Parley-Fence: nobodys:1"))
+                        .forEach(reply -> assertTrue(reply.body().contains("cannot be fenced"), path + reply.body()));
+            }
+        }
+        assertEquals(
+                Set.of("/v1/access/tickets", "/v1/backup/chat/changes", "/v1/config-plans", "/v1/config-seals"),
+                needless);
+
+        HttpReply socket = server.get(
+                "/v1/chat/rooms/a/ws",
+                "Parley-Fence: nobodys:1",
+                "Connection: Upgrade",
+                "Upgrade: websocket",
+                "Sec-WebSocket-Version: 13",
+                "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==");
+        assertTrue(socket.body().contains("cannot be fenced"), socket::body);
+        // Raw, because the description does not list a header that is ignored.
+        for (String harmless : List.of("GET /v1/chat/rooms/a/messages", "POST /v1/config-seals")) {
+            String body = harmless.startsWith("GET") ? "" : "{\"layer\":\"a/b/\",\"value\":\"x\"}";
+            HttpReply reply =
+                    server.raw(harmless + " HTTP/1.1\r\nHost: localhost\r\nParley-Fence: nobodys:1\r\nContent-Length: "
+                            + body.length() + "\r\n\r\n" + body);
+            assertEquals(200, reply.status(), reply::body);
+        }
+    }
+
     private static boolean endsByItself(JsonNode operation) {
         JsonNode content = operation.at("/responses/200/content");
         boolean onlyStream = content.size() == 1 && content.has(Answer.EVENTS);
         return !onlyStream && !operation.get("responses").has("101");
     }
 
-    private static HttpReply ask(String name, Route route, JsonNode notes, Map<String, String> told) {
+    private static HttpReply ask(String name, Route route, JsonNode notes, Map<String, String> told, String header) {
         String target = notes.path("ask").asString(route.template());
         for (Map.Entry<String, String> number : TOLD.entrySet()) {
             String known = told.getOrDefault(number.getValue(), "1");
@@ -313,7 +373,9 @@ class OpenApiTest {
         String body = example.isString() ? example.asString("") : example.toString();
         String accept = route.events() ? Answer.JSON : "*/*";
         String method = name.split(" ")[0];
-        HttpReply reply = server.send(method, target, body, "Accept: " + accept);
+        HttpReply reply = header.isEmpty()
+                ? server.send(method, target, body, "Accept: " + accept)
+                : server.send(method, target, body, "Accept: " + accept, header);
         if (!method.equals("GET") && isJson(reply)) {
             TOLD.values().stream()
                     .filter(reply.json()::has)
