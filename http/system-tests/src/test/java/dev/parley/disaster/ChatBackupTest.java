@@ -2,6 +2,7 @@ package dev.parley.disaster;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.fixture.KvClient;
@@ -13,6 +14,7 @@ import dev.parley.store.chat.OwnedHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -53,17 +55,26 @@ final class ChatBackupTest {
         assertEquals("complete", json("backup --out " + file).path("chat").asString());
         assertEquals("complete", json("verify " + file).path("chat").asString());
         Path continuous = directory.resolve("continuous");
+        post("doomed", "in the full backup");
         try (CommandRun follower = run("backup --follow " + continuous)) {
             ParleyProcess.await("full backup", () -> follower.errors().contains("verified"));
-            post("lobby", "lost");
+            post("lobby", "followed");
+            awaitBackedUp(continuous, follower);
         }
+        post("lobby", "while the follower was stopped");
+        assertEquals(
+                204,
+                client.send(cluster.port(1), "DELETE", ROOMS + "doomed", "").status());
+        try (CommandRun follower = run("backup --follow " + continuous)) {
+            awaitBackedUp(continuous, follower);
+            assertFalse(follower.errors().contains("full backup"), follower::errors);
+        }
+        JsonNode followed = read("lobby", "").path("messages");
         String position = read("lobby", "").path("position").asString();
 
         CommandRun replay = run("restore " + continuous + " --data " + directory.resolve("replayed"));
         assertEquals(0, replay.exitCode(), replay::errors);
-        assertTrue(
-                replay.errors().matches("(?s).*the chat is that of the full backup of .*, with 2 messages.*"),
-                replay::errors);
+        assertTrue(replay.errors().matches("(?s).*the chat is that of [-0-9T:.]*Z, with 4 messages.*"), replay::errors);
 
         Path restored = directory.resolve("restored");
         assertEquals(
@@ -76,6 +87,51 @@ final class ChatBackupTest {
         assertEquals(List.of(), read("private", "").findValuesAsString("text"));
         post("lobby", "new");
         assertEquals(List.of("new"), read("lobby", "?after=" + position).findValuesAsString("text"));
+
+        start(Map.of("data.directory", directory.resolve("replayed").toString()));
+        assertEquals(followed, read("lobby", "").path("messages"));
+        assertEquals(List.of(), read("doomed", "").findValuesAsString("text"));
+    }
+
+    @Test
+    void theChatIsFollowedFromFormatLevel26() throws IOException {
+        cluster = TestCluster.withRoomFor(1, directory);
+        start(Map.of("cluster.format-level-max", "25"));
+        Path continuous = directory.resolve("continuous");
+        try (CommandRun follower = run("backup --follow " + continuous)) {
+            ParleyProcess.await(
+                    "notice", () -> follower.errors().contains("upgrade is not finished"), follower::errors);
+            post("lobby", "before the upgrade");
+            awaitBackedUp(continuous, follower);
+            assertFalse(Files.readString(continuous.resolve("CATALOG")).contains("chat"), "version 1.5 can read it");
+
+            start(Map.of());
+            ParleyProcess.await(
+                    "second full backup", () -> follower.errors().split("verified", -1).length > 2, follower::errors);
+            post("lobby", "after the upgrade");
+            awaitBackedUp(continuous, follower);
+        }
+        assertEquals(
+                2,
+                json("restore " + continuous + " --data " + directory.resolve("restored"))
+                        .path("chat_messages")
+                        .asLong());
+    }
+
+    /** Waits until the field complete_until has passed the present. */
+    private static void awaitBackedUp(Path continuous, CommandRun follower) {
+        Instant now = Instant.now();
+        ParleyProcess.await(
+                "complete_until",
+                () -> {
+                    String status = assertDoesNotThrow(() -> Files.readString(continuous.resolve("status.json")));
+                    String until = Endpoint.JSON
+                            .readTree(status)
+                            .path("complete_until")
+                            .asString(Instant.EPOCH.toString());
+                    return Instant.parse(until).isAfter(now);
+                },
+                follower::errors);
     }
 
     @Test

@@ -164,7 +164,7 @@ final class ContinuousBackupTest {
         assertFalse(Files.exists(directory.resolve("restored")));
         String restored = restore(0, "--to-revision", Long.toString(continued));
         assertEquals(continued, lastRevision("restored", restored), restored);
-        assertTrue(restored.contains("the chat is that of the full backup"), restored);
+        assertTrue(restored.contains("the chat is that of 2"), restored);
     }
 
     @Test

@@ -56,6 +56,16 @@ public record Restore(UUID store, UUID log, RevisionFloor floor, boolean isCopy)
      * @throws StoreFailure if the archive is damaged or the disk fails
      */
     public Summary write(ArchiveFile archive, Path tables, Path chat, Consumer<Path> replay) {
+        return write(archive, tables, chat, replay, Optional.empty());
+    }
+
+    /** As the other one. @param chatReplay brings the chat forward, even if the archive has none */
+    public Summary write(
+            ArchiveFile archive,
+            Path tables,
+            Path chat,
+            Consumer<Path> replay,
+            Optional<Consumer<ChatHistory>> chatReplay) {
         Path aside = tables.resolveSibling(tables.getFileName() + ".restoring");
         Path chatAside = tables.resolveSibling(tables.getFileName() + ".restoring-chat");
         try {
@@ -66,9 +76,10 @@ public record Restore(UUID store, UUID log, RevisionFloor floor, boolean isCopy)
                 Path chatTables = ChatHistory.tablesIn(chatAside);
                 DurableDirectories.create(chatTables);
                 boolean hasChat = OfflineTables.extract(archive, aside, Optional.of(chatTables))
-                        .chat()
-                        .hasTables();
-                long chatMessages = hasChat ? continueChat(chatAside) : 0;
+                                .chat()
+                                .hasTables()
+                        || chatReplay.isPresent();
+                long chatMessages = hasChat ? continueChat(chatAside, chatReplay) : 0;
                 replay.accept(aside);
                 Summary summary = OfflineTables.read(aside, state -> summary(state, chatMessages));
                 TableMigration.toCluster(aside, store, log, state -> {
@@ -95,9 +106,11 @@ public record Restore(UUID store, UUID log, RevisionFloor floor, boolean isCopy)
      *
      * @return the number of messages
      */
-    private long continueChat(Path directory) {
+    private long continueChat(Path directory, Optional<Consumer<ChatHistory>> chatReplay) {
         try (ChatHistory history = ChatHistory.open(directory, TableConfig.DEFAULT, () -> store)) {
+            chatReplay.ifPresent(changes -> changes.accept(history));
             history.write(List.of(new ChatEntry.Clock(floor.nowMillis())));
+            history.flush();
             return history.rooms().values().stream().mapToLong(RoomState::count).sum();
         }
     }

@@ -20,14 +20,20 @@ import java.util.stream.Stream;
  * @param keyFingerprint of the key that encrypts the pieces; empty if they are not encrypted
  * @param fulls oldest first
  * @param segments oldest first
+ * @param chats oldest first; a full backup from below format level 26 has none
  */
 public record BackupCatalog(
-        Optional<UUID> log, Optional<String> keyFingerprint, List<FullPiece> fulls, List<SegmentPiece> segments) {
+        Optional<UUID> log,
+        Optional<String> keyFingerprint,
+        List<FullPiece> fulls,
+        List<SegmentPiece> segments,
+        List<ChatPiece> chats) {
     private static final long SEGMENT_BYTES = 256L << 20;
 
     public BackupCatalog {
         fulls = List.copyOf(fulls);
         segments = List.copyOf(segments);
+        chats = List.copyOf(chats);
     }
 
     /** A file in the directory. */
@@ -57,6 +63,22 @@ public record BackupCatalog(
         @Override
         public String name() {
             return String.format(Locale.ROOT, "log-%016d.segment", after + 1);
+        }
+    }
+
+    /**
+     * The changes of the chat since the full backup with this index and time.
+     *
+     * @param completeUntilMillis by the follower's clock; 0 until the piece has caught up with the cluster for the first time
+     */
+    public record ChatPiece(long index, long takenAtMillis, long completeUntilMillis, long bytes) implements Piece {
+        @Override
+        public String name() {
+            return String.format(Locale.ROOT, "chat-%016d-%d.segment", index, takenAtMillis);
+        }
+
+        boolean continues(FullPiece full) {
+            return index == full.index() && takenAtMillis == full.takenAtMillis();
         }
     }
 
@@ -93,11 +115,15 @@ public record BackupCatalog(
     }
 
     static BackupCatalog empty(Optional<String> keyFingerprint) {
-        return new BackupCatalog(Optional.empty(), keyFingerprint, List.of(), List.of());
+        return new BackupCatalog(Optional.empty(), keyFingerprint, List.of(), List.of(), List.of());
     }
 
     List<Piece> pieces() {
-        return Stream.<Piece>concat(fulls.stream(), segments.stream()).toList();
+        return Stream.of(fulls, segments, chats).<Piece>flatMap(List::stream).toList();
+    }
+
+    public Optional<ChatPiece> chatOf(FullPiece full) {
+        return chats.stream().filter(chat -> chat.continues(full)).findFirst();
     }
 
     /** The index of the last entry in the segments; 0 if there is none. */
@@ -169,7 +195,7 @@ public record BackupCatalog(
     BackupCatalog with(UUID pieceLog, FullPiece full) {
         List<FullPiece> all = new ArrayList<>(fulls);
         all.add(full);
-        return new BackupCatalog(Optional.of(pieceLog), keyFingerprint, all, segments);
+        return new BackupCatalog(Optional.of(pieceLog), keyFingerprint, all, segments, chats);
     }
 
     /** Adds a segment, or replaces the last one by a longer version of itself. */
@@ -179,7 +205,17 @@ public record BackupCatalog(
             all.removeLast();
         }
         all.add(segment);
-        return new BackupCatalog(Optional.of(pieceLog), keyFingerprint, fulls, all);
+        return new BackupCatalog(Optional.of(pieceLog), keyFingerprint, fulls, all, chats);
+    }
+
+    /** Adds a piece of the chat, or replaces it by a later version of itself. */
+    BackupCatalog with(ChatPiece chat) {
+        List<ChatPiece> all = new ArrayList<>(chats);
+        all.replaceAll(known -> known.name().equals(chat.name()) ? chat : known);
+        if (!all.contains(chat)) {
+            all.add(chat);
+        }
+        return new BackupCatalog(log, keyFingerprint, fulls, segments, all);
     }
 
     /** Drops the pieces that are needed only for moments before the given time. */
@@ -200,10 +236,12 @@ public record BackupCatalog(
             return this;
         }
         long index = Math.min(fulls.get(oldest).index(), lastIndex());
+        List<FullPiece> kept = fulls.subList(oldest, fulls.size());
         return new BackupCatalog(
                 log,
                 keyFingerprint,
-                fulls.subList(oldest, fulls.size()),
-                segments.stream().filter(segment -> segment.last() >= index).toList());
+                kept,
+                segments.stream().filter(segment -> segment.last() >= index).toList(),
+                kept.stream().flatMap(full -> chatOf(full).stream()).toList());
     }
 }

@@ -3,6 +3,7 @@ package dev.parley.store.backup.continuous;
 import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.ArchiveKey;
+import dev.parley.store.backup.continuous.BackupCatalog.ChatPiece;
 import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;
 import dev.parley.store.backup.continuous.BackupCatalog.Piece;
 import dev.parley.store.backup.continuous.BackupCatalog.RestoreChain;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 
 /** A continuous backup as of one version of its catalog, for reading. A follower may go on writing to the directory meanwhile. */
 public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog catalog) {
-    static final Pattern PIECE_NAME = Pattern.compile("full-\\d{16,}-\\d+\\.backup|log-\\d{16,}\\.segment");
+    static final Pattern PIECE_NAME =
+            Pattern.compile("full-\\d{16,}-\\d+\\.backup|chat-\\d{16,}-\\d+\\.segment|log-\\d{16,}\\.segment");
 
     /** Whether the path is a directory with a catalog or with pieces. */
     public static boolean isAt(Path path) throws IOException {
@@ -83,8 +85,14 @@ public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog
                         point instanceof RecoveryPoint.ByTime(long millis) ? indexAt(chain, millis) : Long.MAX_VALUE;
                 var end = new LogReplay.End(
                         lastIndex, point instanceof RecoveryPoint.ByRevision(long wanted) ? wanted : Long.MAX_VALUE);
-                readUpTo(chain, end, page -> {});
-                return new LogReplay(this, chain, end, List.copyOf(findings));
+                long reachedMillis = verifyUpTo(chain, end);
+                long untilMillis =
+                        switch (point) {
+                            case RecoveryPoint.Latest _ -> Long.MAX_VALUE;
+                            case RecoveryPoint.ByTime(long millis) -> millis;
+                            case RecoveryPoint.ByRevision _ -> reachedMillis;
+                        };
+                return new LogReplay(this, chain, end, List.copyOf(findings), chatReplay(chain.full(), untilMillis));
             }
             findings.add(damage.get());
         }
@@ -95,6 +103,22 @@ public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog
                                         ? "; if a clock was wrong, use --to-revision"
                                         : "")
                         : String.join("; ", findings));
+    }
+
+    /** Returns the time of the write that made the end's revision, or else of the full backup. */
+    private long verifyUpTo(RestoreChain chain, LogReplay.End end) throws IOException {
+        long[] millis = {chain.full().takenAtMillis()};
+        readUpTo(chain, end, page -> page.entries().stream()
+                .filter(entry -> entry.revision() >= end.revision())
+                .findFirst()
+                .ifPresent(entry -> millis[0] = entry.atMillis()));
+        return millis[0];
+    }
+
+    Optional<ChatReplay> chatReplay(FullPiece full, long untilMillis) {
+        List<ChatPiece> all = catalog.chats();
+        return catalog.chatOf(full)
+                .map(first -> new ChatReplay(this, all.subList(all.indexOf(first), all.size()), untilMillis));
     }
 
     private long indexAt(RestoreChain chain, long millis) throws IOException {
@@ -144,11 +168,26 @@ public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog
     }
 
     private boolean read(SegmentPiece segment, Predicate<LogPage> reader) throws IOException {
-        Optional<String> absence = absence(segment);
+        requirePresent(segment);
+        return SegmentFile.read(path, segment, catalog.log().orElseThrow(), key, reader);
+    }
+
+    /** @throws BackupRefusal if the piece is missing or damaged */
+    boolean read(ChatPiece chat, Predicate<ChatSegmentPage> reader) throws IOException {
+        requirePresent(chat);
+        return SegmentFile.readPages(
+                path,
+                chat,
+                key,
+                frame -> ChatSegmentPage.decode(frame).filter(page -> page.takenAtMillis() == chat.takenAtMillis()),
+                reader);
+    }
+
+    void requirePresent(Piece piece) throws IOException {
+        Optional<String> absence = absence(piece);
         if (absence.isPresent()) {
             throw new BackupRefusal(absence.get());
         }
-        return SegmentFile.read(path, segment, catalog.log().orElseThrow(), key, reader);
     }
 
     private Optional<String> damage(Piece piece) throws IOException {
@@ -157,6 +196,10 @@ public record BackupDirectory(Path path, Optional<ArchiveKey> key, BackupCatalog
                 case FullPiece full -> absence(full).or(() -> archiveDamage(full));
                 case SegmentPiece segment -> {
                     read(segment, page -> true);
+                    yield Optional.empty();
+                }
+                case ChatPiece chat -> {
+                    read(chat, page -> true);
                     yield Optional.empty();
                 }
             };

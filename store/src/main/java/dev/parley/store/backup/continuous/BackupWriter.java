@@ -4,9 +4,13 @@ import dev.parley.store.backup.Archive;
 import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.ArchiveKey;
 import dev.parley.store.backup.SealingStream;
+import dev.parley.store.backup.continuous.BackupCatalog.ChatPiece;
 import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;
 import dev.parley.store.backup.continuous.BackupCatalog.Piece;
 import dev.parley.store.backup.continuous.BackupCatalog.SegmentPiece;
+import dev.parley.store.chat.ChatInventory;
+import dev.parley.store.chat.RoomChange;
+import dev.parley.store.chat.RoomState;
 import dev.parley.store.log.LogPage;
 import dev.parley.store.storage.DurableDirectories;
 import dev.parley.store.storage.PrivateFiles;
@@ -19,9 +23,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -151,7 +157,8 @@ public final class BackupWriter implements AutoCloseable {
                 PrivateFiles.create(path.resolve(segment.name()));
                 DurableDirectories.force(path);
             }
-            long bytes = SegmentFile.append(path.resolve(segment.name()), segment.bytes(), frame(page));
+            long bytes =
+                    SegmentFile.append(path.resolve(segment.name()), segment.bytes(), frame(LogPageCodec.encode(page)));
             commit(page, segment.after(), page.entries().getLast().revision(), bytes);
             segmentBegun = true;
         });
@@ -169,8 +176,7 @@ public final class BackupWriter implements AutoCloseable {
                 page.log(), new SegmentPiece(after, page.last(), revision, page.completeUntilMillis(), bytes)));
     }
 
-    private byte[] frame(LogPage page) {
-        byte[] encoded = LogPageCodec.encode(page);
+    private byte[] frame(byte[] encoded) {
         if (key.isEmpty()) {
             return encoded;
         }
@@ -187,9 +193,10 @@ public final class BackupWriter implements AutoCloseable {
     /**
      * Adds the verified and durable archive at {@link #download}.
      *
+     * @param chat from where the backup follows the chat; empty if the cluster does not allow that
      * @throws BackupRefusal if the archive is of another log
      */
-    public FullPiece addFull(Archive.Contents contents) throws IOException {
+    public FullPiece addFull(Archive.Contents contents, Optional<ChatStart> chat) throws IOException {
         return writing.get(() -> {
             UUID log = contents.tables()
                     .log()
@@ -202,9 +209,77 @@ public final class BackupWriter implements AutoCloseable {
                     contents.takenAtMillis(),
                     Files.size(download().path()));
             DurableDirectories.rename(download().path(), path.resolve(full.name()));
-            commit(catalog.with(log, full));
+            BackupCatalog next = catalog.with(log, full);
+            commit(chat.isPresent() ? next.with(beginChat(full, chat.get())) : next);
             return full;
         });
+    }
+
+    /**
+     * @param inventory messages that a full backup certainly has; the others are fetched afterwards
+     * @param completeUntilMillis 0 unless these were all messages at that time
+     */
+    public record ChatStart(Map<String, RoomState.Held> inventory, long completeUntilMillis) {
+        public static final ChatStart NOTHING = new ChatStart(Map.of(), 0);
+    }
+
+    private ChatPiece beginChat(FullPiece full, ChatStart start) throws IOException {
+        var empty = new ChatPiece(full.index(), full.takenAtMillis(), start.completeUntilMillis(), 0);
+        PrivateFiles.create(path.resolve(empty.name()));
+        DurableDirectories.force(path);
+        return append(empty, 0, start.inventory(), List.of());
+    }
+
+    private ChatPiece append(
+            ChatPiece piece, long receivedMillis, Map<String, RoomState.Held> inventory, List<RoomChange> changes)
+            throws IOException {
+        var page = new ChatSegmentPage(
+                piece.takenAtMillis(), receivedMillis, piece.completeUntilMillis(), inventory, changes);
+        long bytes = SegmentFile.append(path.resolve(piece.name()), piece.bytes(), frame(page.encode()));
+        return new ChatPiece(piece.index(), piece.takenAtMillis(), piece.completeUntilMillis(), bytes);
+    }
+
+    /**
+     * Verifies the chat that follows a full backup, and returns which messages the two have together.
+     *
+     * @throws BackupRefusal if the piece is missing or damaged
+     */
+    public ChatInventory readChat(FullPiece full) throws IOException {
+        var inventory = new AtomicReference<>(new ChatInventory(Map.of()));
+        new BackupDirectory(path, key, catalog).read(chatOf(full), page -> {
+            if (!page.inventory().isEmpty()) {
+                inventory.set(new ChatInventory(page.inventory()));
+            }
+            page.changes().forEach(inventory.get()::apply);
+            return true;
+        });
+        return inventory.get();
+    }
+
+    /**
+     * Stores changes of the chat durably.
+     *
+     * @throws BackupRefusal if the piece is missing or truncated
+     */
+    public void appendChat(FullPiece full, List<RoomChange> changes, long receivedMillis) throws IOException {
+        writing.run(() -> commit(catalog.with(append(chatOf(full), receivedMillis, Map.of(), changes))));
+    }
+
+    /**
+     * Records that the backup has every message that was acknowledged before a time.
+     *
+     * @throws BackupRefusal if the piece is missing or truncated
+     */
+    public void completeChat(FullPiece full, long untilMillis) throws IOException {
+        writing.run(() -> commit(catalog.with(new ChatPiece(
+                full.index(), full.takenAtMillis(), untilMillis, chatOf(full).bytes()))));
+    }
+
+    private ChatPiece chatOf(FullPiece full) throws IOException {
+        ChatPiece piece = catalog.chatOf(full)
+                .orElseThrow(() -> new BackupRefusal("the chat was not followed after " + full.name()));
+        new BackupDirectory(path, key, catalog).requirePresent(piece);
+        return piece;
     }
 
     /** Deletes the pieces that are needed only for moments before the given Unix time. */

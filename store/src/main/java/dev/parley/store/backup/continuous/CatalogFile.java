@@ -1,5 +1,6 @@
 package dev.parley.store.backup.continuous;
 
+import dev.parley.store.backup.continuous.BackupCatalog.ChatPiece;
 import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;
 import dev.parley.store.backup.continuous.BackupCatalog.SegmentPiece;
 import dev.parley.store.storage.DurableDirectories;
@@ -26,6 +27,7 @@ import java.util.UUID;
  *   key FINGERPRINT
  *   full INDEX REVISION TAKEN BYTES
  *   segment AFTER LAST REVISION COMPLETE-UNTIL BYTES
+ *   chat INDEX TAKEN COMPLETE-UNTIL BYTES
  *   end CRC-32C
  * </pre>
  */
@@ -51,6 +53,9 @@ final class CatalogFile {
                     piece.revision(),
                     piece.completeUntilMillis(),
                     piece.bytes()));
+        }
+        for (ChatPiece chat : catalog.chats()) {
+            lines.add(line("chat", chat.index(), chat.takenAtMillis(), chat.completeUntilMillis(), chat.bytes()));
         }
         String body = String.join("\n", lines) + "\n";
         Path partial = directory.resolve(PARTIAL);
@@ -86,6 +91,7 @@ final class CatalogFile {
         Optional<String> key = Optional.empty();
         List<FullPiece> fulls = new ArrayList<>();
         List<SegmentPiece> segments = new ArrayList<>();
+        List<ChatPiece> chats = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
             String[] words = line.split(" ", -1);
             switch (words[0]) {
@@ -99,10 +105,14 @@ final class CatalogFile {
                     long[] field = numbers(words);
                     segments.add(new SegmentPiece(field[0], field[1], field[2], field[3], field[4]));
                 }
+                case "chat" -> {
+                    long[] field = numbers(words);
+                    chats.add(new ChatPiece(field[0], field[1], field[2], field[3]));
+                }
                 default -> throw new IllegalArgumentException(line);
             }
         }
-        return new BackupCatalog(log, key, fulls, segments);
+        return new BackupCatalog(log, key, fulls, segments, chats);
     }
 
     private static long[] numbers(String[] words) {

@@ -32,12 +32,15 @@ public final class LogReplay {
     private final RestoreChain chain;
     private final End end;
     private final List<String> bypassed;
+    private final Optional<ChatReplay> chat;
 
-    LogReplay(BackupDirectory directory, RestoreChain chain, End end, List<String> bypassed) {
+    LogReplay(
+            BackupDirectory directory, RestoreChain chain, End end, List<String> bypassed, Optional<ChatReplay> chat) {
         this.directory = directory;
         this.chain = chain;
         this.end = end;
         this.bypassed = bypassed;
+        this.chat = chat;
     }
 
     /** The replay ends with this log entry or this revision, whichever comes first. */
@@ -50,6 +53,11 @@ public final class LogReplay {
     /** The full backup from which the replay starts. */
     public ArchiveFile base() {
         return directory.archive(chain.full());
+    }
+
+    /** Empty if the backup did not follow the chat after {@link #base}. */
+    public Optional<ChatReplay> chat() {
+        return chat;
     }
 
     /** What is wrong with the newer full backups that could not be used. */

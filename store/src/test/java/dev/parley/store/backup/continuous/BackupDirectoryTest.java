@@ -334,8 +334,10 @@ final class BackupDirectoryTest {
         Files.write(
                 writer.download().path(),
                 key.map(it -> it.seal(archive, new byte[16])).orElse(archive));
-        writer.addFull(assertInstanceOf(Archive.Verdict.Sound.class, Archive.verify(writer.download()))
-                .contents());
+        writer.addFull(
+                assertInstanceOf(Archive.Verdict.Sound.class, Archive.verify(writer.download()))
+                        .contents(),
+                Optional.empty());
     }
 
     /** Returns the number of restored keys. */

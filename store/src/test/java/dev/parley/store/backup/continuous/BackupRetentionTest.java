@@ -26,7 +26,7 @@ final class BackupRetentionTest {
                 .mapToObj(index -> new FullPiece(index, index, dates[index], 1))
                 .toList();
         var log = new SegmentPiece(0, dates.length, dates.length, 60, 1);
-        return new BackupCatalog(Optional.empty(), Optional.empty(), fulls, List.of(log))
+        return new BackupCatalog(Optional.empty(), Optional.empty(), fulls, List.of(log), List.of())
                 .retainSince(millis).fulls().stream()
                         .map(FullPiece::takenAtMillis)
                         .toList();

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.backup;
 
+import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -11,13 +12,16 @@ import dev.parley.store.backup.continuous.BackupCatalog.FullPiece;
 import dev.parley.store.backup.continuous.BackupRefusal;
 import dev.parley.store.backup.continuous.BackupWriter;
 import dev.parley.store.backup.continuous.FetchedPage;
+import dev.parley.store.chat.ChatExtent;
 import dev.parley.store.log.LogPage;
 import dev.parley.store.storage.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
@@ -26,7 +30,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * {@code parley backup --follow}: three loops that copy the log, take full backups, and keep the other nodes ready to take over.
+ * {@code parley backup --follow}: four loops that copy the log, copy the chat, take full backups, and keep the other nodes ready to take
+ * over.
  *
  * <p>The log is copied while a full backup is downloaded. Otherwise a long download would outlast the nodes' tails of the log, and each
  * full backup would cause the gap that calls for the next one.
@@ -49,6 +54,7 @@ public final class BackupFollower {
 
     private final Terminal terminal;
     private final LogSources sources;
+    private final ChatFollower chat;
     private final Path directory;
     private final BackupWriter writer;
     private final Schedule schedule;
@@ -57,6 +63,7 @@ public final class BackupFollower {
     private volatile String logProblem = "";
     private volatile String fullProblem = "";
     private volatile String chatProblem = "";
+    private volatile String fullChatProblem = "";
     private String clockProblem = "";
 
     /** How soon a full backup that lacks chat is repeated. It doubles, so that a lasting cause does not fill the disk. */
@@ -73,6 +80,7 @@ public final class BackupFollower {
             LongSupplier epochMillis) {
         this.terminal = terminal;
         this.sources = new LogSources(terminal, nodes);
+        this.chat = new ChatFollower(terminal, nodes, writer, epochMillis);
         this.directory = directory;
         this.writer = writer;
         this.schedule = schedule;
@@ -89,6 +97,7 @@ public final class BackupFollower {
             var loops = new ExecutorCompletionService<Void>(threads);
             try {
                 var unusedLog = loops.submit(this::copyLog);
+                var unusedChat = loops.submit(this::copyChat);
                 var unusedFulls = loops.submit(this::takeFullBackups);
                 var unusedStandbys = loops.submit(this::prepareStandbys);
                 loops.take().get();
@@ -118,10 +127,11 @@ public final class BackupFollower {
                 }
                 logProblem = report(logProblem, "cannot read the log: " + failure.getMessage());
             }
-            List<String> problems = Stream.of(logProblem, fullProblem, chatProblem, clockProblem)
+            List<String> problems = Stream.of(logProblem, fullProblem, chatProblem, fullChatProblem, clockProblem)
                     .filter(problem -> !problem.isEmpty())
                     .toList();
-            BackupStatusFile.write(directory, writer.catalog(), sources.current(), problems, epochMillis.getAsLong());
+            BackupStatusFile.write(
+                    directory, writer.catalog(), chat, sources.current(), problems, epochMillis.getAsLong());
             Thread.sleep(pause);
         }
     }
@@ -159,6 +169,17 @@ public final class BackupFollower {
         clockProblem = problem;
     }
 
+    private Void copyChat() throws IOException, InterruptedException {
+        while (true) {
+            if (connected) {
+                chatProblem = chat.follow()
+                        .map(problem -> report(chatProblem, problem))
+                        .orElse("");
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
     private Void takeFullBackups() throws IOException, InterruptedException {
         Duration pause = POLL;
         while (true) {
@@ -190,7 +211,9 @@ public final class BackupFollower {
 
     private boolean isFullBackupDue() throws IOException {
         BackupCatalog catalog = writer.catalog();
-        if (catalog.fulls().isEmpty() || catalog.lacksFullBackup()) {
+        if (catalog.fulls().isEmpty()
+                || catalog.lacksFullBackup()
+                || chat.needsSuccessor(catalog.fulls().getLast())) {
             return true;
         }
         List<String> lost = writer.lostPieces();
@@ -198,16 +221,18 @@ public final class BackupFollower {
         long age = fullAge.millis(catalog.fulls().getLast().takenAtMillis(), epochMillis.getAsLong());
         return !lost.isEmpty()
                 || age >= schedule.fullEvery().toMillis()
-                || (!chatProblem.isEmpty() && age >= chatRetry.toMillis());
+                || (!fullChatProblem.isEmpty() && age >= chatRetry.toMillis());
     }
 
     private void takeFullBackup() throws IOException {
         ArchiveFile archive = writer.download();
         try {
             PrivateFiles.create(archive.path());
-            BackupDownload.fetch(sources.endpoint(), terminal, "/v1/backup?timeout=30s", archive);
+            Optional<BackupWriter.ChatStart> start = download(archive);
             Archive.Contents contents = BackupDownload.complete(archive);
-            FullPiece full = writer.addFull(contents);
+            boolean hasWholeChat = contents.chat() == ChatExtent.COMPLETE;
+            FullPiece full =
+                    writer.addFull(contents, start.map(known -> hasWholeChat ? known : BackupWriter.ChatStart.NOTHING));
             terminal.err().println("full backup of revision " + full.revision() + ", verified: " + full.name());
             checkChat(contents);
         } finally {
@@ -215,14 +240,32 @@ public final class BackupFollower {
         }
     }
 
+    /** The inventory of the chat must come from the node that then sends the backup, so both move to the next node together. */
+    private Optional<BackupWriter.ChatStart> download(ArchiveFile archive) {
+        List<CommandFailure> failures = new ArrayList<>();
+        for (NodeUrl node : sources.inOrder()) {
+            try {
+                Optional<BackupWriter.ChatStart> start = chat.startAt(node);
+                BackupDownload.fetch(Endpoint.at(node.toString()), terminal, "/v1/backup?timeout=30s", archive);
+                return start;
+            } catch (CommandFailure failure) {
+                if (failure.exitCode() != ExitCode.UNAVAILABLE) {
+                    throw failure;
+                }
+                failures.add(failure);
+            }
+        }
+        throw failures.getFirst();
+    }
+
     private void checkChat(Archive.Contents contents) {
-        if (chatProblem.isEmpty()) {
+        if (fullChatProblem.isEmpty()) {
             chatRetry = RETRY_MAX;
         } else if (chatRetry.compareTo(schedule.fullEvery()) < 0) {
             chatRetry = chatRetry.multipliedBy(2);
         }
-        chatProblem = ChatWarning.of(contents.chat())
-                .map(problem -> report(chatProblem, problem))
+        fullChatProblem = ChatWarning.of(contents.chat())
+                .map(problem -> report(fullChatProblem, problem))
                 .orElse("");
     }
 

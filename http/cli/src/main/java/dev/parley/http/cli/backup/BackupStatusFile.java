@@ -15,14 +15,21 @@ import tools.jackson.databind.node.ObjectNode;
 final class BackupStatusFile {
     private BackupStatusFile() {}
 
-    static void write(Path directory, BackupCatalog catalog, NodeUrl node, List<String> problems, long nowMillis)
+    static void write(
+            Path directory,
+            BackupCatalog catalog,
+            ChatFollower chat,
+            NodeUrl node,
+            List<String> problems,
+            long nowMillis)
             throws IOException {
         ObjectNode status = Endpoint.JSON
                 .createObjectNode()
                 .put("updated_at", Instant.ofEpochMilli(nowMillis).toString())
                 .put("node", node.toString());
         catalog.newestChain().ifPresent(chain -> {
-            long until = chain.segments().isEmpty() ? chain.full().takenAtMillis() : chain.completeUntilMillis();
+            long log = chain.segments().isEmpty() ? chain.full().takenAtMillis() : chain.completeUntilMillis();
+            long until = Math.min(log, chat.completeUntilMillis(catalog, chain.full()));
             status.put("revision", chain.lastRevision())
                     .put("complete_until", Instant.ofEpochMilli(until).toString())
                     .put("lag_seconds", Math.max(0, nowMillis - until) / 1000.0);

@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The nodes from which a continuous backup reads the log. It stays with one node for as long as that node serves. */
 final class LogSources {
@@ -36,11 +35,7 @@ final class LogSources {
     }
 
     /** All nodes, the current one first. */
-    Endpoint endpoint() {
-        return Endpoint.at(inOrder().stream().map(NodeUrl::toString).collect(Collectors.joining(",")));
-    }
-
-    private List<NodeUrl> inOrder() {
+    List<NodeUrl> inOrder() {
         List<NodeUrl> order = new ArrayList<>(nodes);
         Collections.rotate(order, -nodes.indexOf(current));
         return order;

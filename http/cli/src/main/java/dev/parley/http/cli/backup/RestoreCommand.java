@@ -13,6 +13,7 @@ import dev.parley.http.node.runtime.StartFailure;
 import dev.parley.store.backup.Restore;
 import dev.parley.store.backup.continuous.BackupDirectory;
 import dev.parley.store.backup.continuous.BackupRefusal;
+import dev.parley.store.backup.continuous.ChatReplay;
 import dev.parley.store.backup.continuous.LogReplay;
 import dev.parley.store.backup.continuous.RecoveryPoint;
 import dev.parley.store.chat.ChatExtent;
@@ -80,10 +81,13 @@ public final class RestoreCommand extends PrintingCommand {
     @Mixin
     KeyFile key = new KeyFile();
 
+    private Optional<ChatReplay> chatReplay = Optional.empty();
+
     private OfflineMaintenance.Restored replayed(RecoveryPoint point, OfflineMaintenance.Target target)
             throws IOException {
         try {
             LogReplay replay = BackupDirectory.open(archive, key.key()).replayTo(point);
+            chatReplay = replay.chat();
             replay.bypassed().forEach(damage -> terminal.err().println(damage + "; using an older full backup"));
             return new OfflineMaintenance(NodeEnvironment.real()).restore(replay, target);
         } catch (BackupRefusal | StoreFailure refusal) {
@@ -151,20 +155,29 @@ public final class RestoreCommand extends PrintingCommand {
     }
 
     private void reportChat(OfflineMaintenance.Restored restored, ObjectNode result) throws IOException {
-        ChatExtent chat = restored.contents().chat();
+        chatReplay
+                .flatMap(ChatReplay::damage)
+                .ifPresent(damage -> warn(result, damage + ", so the restored chat ends early"));
+        long followedMillis = chatReplay.map(ChatReplay::asOfMillis).orElse(0L);
+        ChatExtent chat =
+                followedMillis > 0 ? ChatExtent.COMPLETE : restored.contents().chat();
         result.put("chat", chat.text());
         ChatWarning.of(chat).ifPresent(warning -> warn(result, warning));
         if (!chat.hasTables()) {
             return;
         }
         long messages = restored.summary().chatMessages();
-        Instant taken = Instant.ofEpochMilli(restored.contents().takenAtMillis());
-        result.put("chat_messages", messages).put("chat_as_of", taken.toString());
+        Instant asOf = Instant.ofEpochMilli(
+                followedMillis > 0 ? followedMillis : restored.contents().takenAtMillis());
+        result.put("chat_messages", messages).put("chat_as_of", asOf.toString());
         if (BackupDirectory.isAt(archive) && !form.isJson()) {
+            String count = messages + (messages == 1 ? " message" : " messages");
             terminal.err()
-                    .println("the chat is that of the full backup of " + taken + ", with " + messages
-                            + (messages == 1 ? " message" : " messages")
-                            + "; later messages and deletions of rooms are not restored");
+                    .println(
+                            followedMillis > 0
+                                    ? "the chat is that of " + asOf + ", with " + count
+                                    : "the chat is that of the full backup of " + asOf + ", with " + count
+                                            + "; this backup did not follow later messages and deletions of rooms");
         }
     }
 

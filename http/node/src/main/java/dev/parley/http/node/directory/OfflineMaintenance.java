@@ -71,15 +71,20 @@ public final class OfflineMaintenance {
      * @throws StartFailure when it cannot be done; nothing was written then, unless the message says that the restore is unfinished
      */
     public Restored restore(ArchiveFile archive, Target target) {
-        return restore(archive, extracted -> {}, target);
+        return restore(archive, extracted -> {}, Optional.empty(), target);
     }
 
     /** As the other, for a point in a continuous backup. */
     public Restored restore(LogReplay replay, Target target) {
-        return restore(replay.base(), extracted -> replay.applyTo(extracted, ambient.nanos()), target);
+        return restore(
+                replay.base(),
+                extracted -> replay.applyTo(extracted, ambient.nanos()),
+                replay.chat().map(chat -> chat::applyTo),
+                target);
     }
 
-    private Restored restore(ArchiveFile archive, Consumer<Path> replay, Target target) {
+    private Restored restore(
+            ArchiveFile archive, Consumer<Path> replay, Optional<Consumer<ChatHistory>> chatReplay, Target target) {
         Path data = target.data();
         requireUnused(data);
         var contents = verified(archive);
@@ -96,12 +101,16 @@ public final class OfflineMaintenance {
             var backup = new NodeIdentity.RestoredBackup(contents.cluster(), contents.takenAtMillis());
             directory.identity().rememberRestoredBackup(target.isCopy() ? Optional.empty() : Optional.of(backup));
             new UnfoundedLog(restore.log(), false).writeTo(directory.identity());
-            Restore.Summary summary =
-                    restore.write(archive, directory.tables(), chatIn(data), replay.andThen(tables -> {
+            Restore.Summary summary = restore.write(
+                    archive,
+                    directory.tables(),
+                    chatIn(data),
+                    replay.andThen(tables -> {
                         if (!target.hasChoice()) {
                             RestoreChoice.requireNoneNeeded(restore.summary(tables), contents.cluster());
                         }
-                    }));
+                    }),
+                    chatReplay);
             OfflineTool.RESTORE.finish(directory);
             return new Restored(name, contents, summary);
         } catch (RestoreChoice.Missing refusal) {
