@@ -1,26 +1,39 @@
 package dev.parley.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.parley.coordination.config.ConfigChecker;
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.Doubts;
+import dev.parley.coordination.config.edit.EffectCheck;
+import dev.parley.coordination.config.edit.LayerEditor;
+import dev.parley.coordination.config.queue.ChangeQueue;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.cli.Main;
 import dev.parley.http.message.Request;
+import dev.parley.store.replica.Replica;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -119,6 +132,69 @@ class ArchitectureTest {
                 .resideInAPackage(COORDINATION)
                 .should(new NoDependencyOn(resideInAnyPackage(
                         "io.javalin..", "org.eclipse.jetty.server..", "jakarta.servlet..", "picocli..", HTTP))));
+    }
+
+    /** Every rule of a change takes its context, so the server can reach one only through the service. */
+    @Test
+    void theServerPassesAChangeOnlyToTheService() {
+        holds(callsNoRuleOfChange(HTTP));
+        assertTrue(callsNoRuleOfChange(ConfigService.class.getPackageName())
+                .evaluate(production)
+                .hasViolation());
+    }
+
+    private static ArchRule callsNoRuleOfChange(String callers) {
+        return noClasses()
+                .that()
+                .resideInAPackage(callers)
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "is a rule of a change",
+                        access -> access instanceof JavaCodeUnitAccess<?> call && isRuleOfChange(call)));
+    }
+
+    private static boolean isRuleOfChange(JavaCodeUnitAccess<?> call) {
+        JavaClass owner = call.getTargetOwner();
+        if (owner.isEquivalentTo(ChangeContext.class)) {
+            return !call.getName().equals("<init>");
+        }
+        return resideInAPackage(COORDINATION).test(owner)
+                && !owner.isEquivalentTo(ConfigService.class)
+                && call.getTarget().getRawParameterTypes().stream().anyMatch(type(ChangeContext.class));
+    }
+
+    /** A proposal that the server built itself would pass no check. Only {@code Routes} may assemble the service from its parts. */
+    @Test
+    void noResourceChecksOrProposesAChangeItself() {
+        holds(noClasses()
+                .that()
+                .resideInAnyPackage("dev.parley.http.api.*..", "dev.parley.http.etcd..")
+                .should()
+                .accessTargetWhere(targetOwner(JavaClass.Predicates.belongToAnyOf(
+                                ConfigChecker.class,
+                                ChangeQueue.class,
+                                EffectCheck.class,
+                                LayerEditor.class,
+                                Doubts.class)
+                        .or(type(ConfigProposer.class))
+                        .and(JavaClass.Predicates.TOP_LEVEL_CLASSES))));
+        holds(noClasses()
+                .that()
+                .resideInAPackage(HTTP)
+                .should()
+                .callConstructorWhere(targetOwner(
+                        nameMatching(".*Command[$](Propose[A-Za-z]*|PutSchema|OpenReview[A-Za-z]*|ApproveReview)"))));
+    }
+
+    /** The pure functions stay free of requests and of the log, because the command line runs them too. */
+    @Test
+    void theFunctionsOfLayersKnowNoChangeUnderWay() {
+        String config = "dev.parley.coordination.config.";
+        holds(classes()
+                .that()
+                .resideInAnyPackage(config + "layer", config + "edit", config + "fleet", config + "read")
+                .should(new NoDependencyOn(
+                        resideInAnyPackage(config + "change", config + "queue").or(type(Replica.class)))));
     }
 
     @Test

@@ -14,6 +14,10 @@ import java.util.function.BiConsumer;
 public final class StoredLayers {
     public static final int SEEKS_MAX = 100_000;
 
+    /** Explains why {@link #list} has no result. */
+    public static final String TOO_MANY = "The services cannot be listed, because the configuration has more than "
+            + SEEKS_MAX + " layers and entries outside layers.";
+
     private StoredLayers() {}
 
     /**

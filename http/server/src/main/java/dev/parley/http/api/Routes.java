@@ -5,6 +5,7 @@ import dev.parley.coordination.config.ConfigNotifier;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.RolloutReaders;
 import dev.parley.coordination.config.queue.ChangeQueue;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.process.ProcessWait;
 import dev.parley.coordination.tls.PeerHttp;
@@ -37,12 +38,9 @@ import dev.parley.http.api.cluster.metrics.MetricsResource;
 import dev.parley.http.api.cluster.peer.InternalResource;
 import dev.parley.http.api.cluster.peer.LinkResource;
 import dev.parley.http.api.cluster.peer.SnapshotResource;
-import dev.parley.http.api.config.ApplicationGate;
 import dev.parley.http.api.config.ApplicationReads;
-import dev.parley.http.api.config.ChangeCensus;
 import dev.parley.http.api.config.ConfigAppListResource;
 import dev.parley.http.api.config.ConfigAppResource;
-import dev.parley.http.api.config.ConfigChanges;
 import dev.parley.http.api.config.ConfigHistoryResource;
 import dev.parley.http.api.config.ConfigListResource;
 import dev.parley.http.api.config.ConfigProposalResource;
@@ -88,7 +86,6 @@ import dev.parley.http.api.overview.ConfigNameResource;
 import dev.parley.http.api.overview.ConfigOverviewResource;
 import dev.parley.http.api.plan.ConfigPlanResource;
 import dev.parley.http.api.plan.ConfigRollbackResource;
-import dev.parley.http.api.plan.SecretCopies;
 import dev.parley.http.api.poll.LongPoll;
 import dev.parley.http.api.process.LibraryJobResource;
 import dev.parley.http.api.process.ProcessBatch;
@@ -98,7 +95,6 @@ import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.PeerReads;
 import dev.parley.http.api.review.ConfigProtectionResource;
 import dev.parley.http.api.review.ConfigReviewResource;
-import dev.parley.http.api.review.ReviewEffects;
 import dev.parley.http.api.rollout.CensusLoop;
 import dev.parley.http.api.rollout.ConfigRolloutResource;
 import dev.parley.http.api.rollout.ConfigTrialResource;
@@ -167,16 +163,18 @@ public final class Routes implements Protocol {
                 new ConfigNotifier(gossip.channels()));
         var instances = new InstanceRegistry(config.node(), nanos, access::enforces);
         var directory = new FleetDirectory(instances, peers, node.internal(), nanos);
-        var reviewEffects = new ReviewEffects(directory, nanos);
         var changeQueue = new ChangeQueue(replica, config.node(), node.facts()::unavailable, nanos);
         meters.limits()
                 .track(CountedLimit.WAITING_CHANGES, changeQueue::waitingCount)
                 .heldBy(changeQueue::largestHolders);
-        var configChanges = new ConfigChanges(
+        var configService = new ConfigService(
                 configProposer,
+                configChecker,
                 changeQueue,
-                new ApplicationGate(configChecker, nanos),
-                new ChangeCensus(directory, config.sealingKeys()),
+                directory,
+                node.healthQueries(),
+                config.sealingKeys(),
+                node.environment().secrets(),
                 nanos);
         var memberResource = new MemberResource(node.facts(), members, board, nanos);
         var scrub = new ScrubResource(node.checkpoints());
@@ -270,13 +268,10 @@ public final class Routes implements Protocol {
                 new QueueResource(board.events(), node.environment()),
                 new MetricsResource(meters, config.admission().opensMetrics()),
                 system,
-                new ConfigResource(configChanges, longPoll, clients, instances),
-                new ConfigReleaseResource(configChanges),
-                new ConfigRollbackResource(configChanges),
-                new ConfigPlanResource(
-                        configChanges,
-                        new SecretCopies(
-                                config.sealingKeys(), node.environment().secrets())),
+                new ConfigResource(configService, longPoll, clients, instances),
+                new ConfigReleaseResource(configService),
+                new ConfigRollbackResource(configService),
+                new ConfigPlanResource(configService),
                 new ConfigListResource(digestReads),
                 new ConfigAppListResource(),
                 new ConfigAppResource(applicationReads),
@@ -285,20 +280,20 @@ public final class Routes implements Protocol {
                 new OpenSecretResource(config.sealingKeys()),
                 new ConfigHistoryResource(),
                 new ConfigProposalResource(),
-                new ConfigRolloutResource(configChanges, node.healthQueries()),
-                new ConfigReviewResource(configChanges, reviewEffects, node.healthQueries(), config.sealingKeys()),
-                new ConfigProtectionResource(),
+                new ConfigRolloutResource(configService),
+                new ConfigReviewResource(configService),
+                new ConfigProtectionResource(configService),
                 new ConfigAckResource(reasonMask),
                 new ConfigTrialResource(reasonMask),
                 new ConfigNameResource(),
-                new ConfigOverviewResource(applicationReads, reviewEffects),
+                new ConfigOverviewResource(applicationReads, configService),
                 new ConfigInstanceResource(
                         directory,
                         applicationReads.digests(),
                         exposures,
                         node.internal(),
                         node.environment().epochMillis()),
-                new ConfigSchemaResource(configChanges),
+                new ConfigSchemaResource(configService),
                 new InternalResource(node.internal()),
                 access.lockout(),
                 new SnapshotResource(node.internal()),

@@ -339,12 +339,16 @@ public class Request {
     public void requireUnconditional() {
         for (String header : List.of("If-Match", "If-None-Match")) {
             if (hasHeader(header)) {
-                throw Problem.header(
-                        header,
-                        header + " is not supported for this request. It applies only to writes of a single resource"
-                                + " that has an ETag.");
+                throw unsupportedCondition(header);
             }
         }
+    }
+
+    public static Problem unsupportedCondition(String header) {
+        return Problem.header(
+                header,
+                header + " is not supported for this request. It applies only to writes of a single resource"
+                        + " that has an ETag.");
     }
 
     /**

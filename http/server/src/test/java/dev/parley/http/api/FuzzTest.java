@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import dev.parley.coordination.FixedView;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.message.Answer;
 import dev.parley.http.server.FixedReplica;
-import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.replica.Replica;

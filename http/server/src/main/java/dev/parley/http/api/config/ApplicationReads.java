@@ -5,6 +5,7 @@ import com.google.common.collect.Interners;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
+import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.caller.Caller;
@@ -15,7 +16,6 @@ import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
@@ -257,9 +257,9 @@ public final class ApplicationReads {
         boolean needsRedaction = read.isHistorical()
                 && !shared.layers().stack().layers().stream()
                         .map(ConfigLayer::prefix)
-                        .allMatch(ConfigChanges.mayOpen(caller));
+                        .allMatch(layer -> caller.may(HistoryRedactor.toOpen(layer)));
         return needsRedaction
-                ? MergeCache.mergeNow(new HistoryRedactor(caller).redact(read), prefixes, reserveHeap)
+                ? MergeCache.mergeNow(read.redactedBy(new HistoryRedactor(caller::may)), prefixes, reserveHeap)
                 : shared;
     }
 

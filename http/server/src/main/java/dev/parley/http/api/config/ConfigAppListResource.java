@@ -63,13 +63,6 @@ public final class ConfigAppListResource implements Resource {
 
     public static List<String> layers(OpenRead read, KeyRange range) {
         return StoredLayers.list(range, (part, visitor) -> read.scan(Keyspace.CONFIG, part, false, visitor))
-                .orElseThrow(() -> tooManyLayers(read));
-    }
-
-    static Problem tooManyLayers(OpenRead read) {
-        return read.mark(Problem.of(
-                ProblemType.ANSWER_TOO_LARGE,
-                "The services cannot be listed, because the configuration has more than " + StoredLayers.SEEKS_MAX
-                        + " layers and entries outside layers."));
+                .orElseThrow(() -> read.mark(Problem.of(ProblemType.ANSWER_TOO_LARGE, StoredLayers.TOO_MANY)));
     }
 }

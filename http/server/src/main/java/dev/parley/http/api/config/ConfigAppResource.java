@@ -1,8 +1,8 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.layer.LayerNames;
-import dev.parley.coordination.config.layer.LayerStack;
 import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.MissingNames;
 import dev.parley.coordination.config.layer.ProgramForm;
 import dev.parley.coordination.config.layer.Property;
 import dev.parley.http.api.read.ConfigClients;
@@ -17,8 +17,6 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -56,26 +54,10 @@ public final class ConfigAppResource implements Resource {
         Function<ApplicationLayers, Answer> response =
                 isBinding(request, params, form) ? ConfigAppResource::treeForBinding : form(form);
         return applications.start(request, params, query, layers -> {
-            List<String> missing = missing(layers.stack(), application, profiles);
+            List<String> missing = MissingNames.in(layers.stack(), application, profiles);
             Answer answer = response.apply(layers);
             return missing.isEmpty() ? answer : answer.header("Parley-Missing", String.join(", ", missing));
         });
-    }
-
-    /** A mistyped name has no layers, and would silently give a program the shared or the base values. */
-    private static List<String> missing(LayerStack stack, String application, List<String> profiles) {
-        List<String> missing = new ArrayList<>(0);
-        if (stack.layers().stream().noneMatch(layer -> layer.prefix().startsWith(application + "/"))) {
-            missing.add("application");
-        }
-        for (String profile : new LinkedHashSet<>(profiles)) {
-            if (!profile.equals(LayerNames.DEFAULT)
-                    && !profile.equals(LayerNames.BASE)
-                    && stack.layers().stream().noneMatch(layer -> layer.prefix().endsWith("/" + profile + "/"))) {
-                missing.add("profile:" + profile);
-            }
-        }
-        return missing;
     }
 
     /**

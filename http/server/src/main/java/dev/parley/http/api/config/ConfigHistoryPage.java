@@ -1,11 +1,11 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.read.RolloutAccess;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;

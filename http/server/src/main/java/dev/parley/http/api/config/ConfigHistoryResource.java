@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.OpenRead;
@@ -8,7 +9,6 @@ import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
@@ -52,7 +52,7 @@ public final class ConfigHistoryResource implements Resource {
 
     private static JsonWriter page(ReadableFilter filter, OpenRead read, KeyRange range, long limit, long before) {
         long compacted = ClusterState.compactionRevision(read.view());
-        ConfigHistoryPage page = new ConfigHistoryPage(read, filter, new HistoryRedactor(filter.caller()), limit);
+        ConfigHistoryPage page = new ConfigHistoryPage(read, filter, new HistoryRedactor(filter.caller()::may), limit);
         long newest = Math.min(before - 1, read.revision());
         UncompactedHistory.visit(read.view(), range, newest, REVISIONS_PER_PAGE_MAX, page::add)
                 .ifPresent(page::continueAt);

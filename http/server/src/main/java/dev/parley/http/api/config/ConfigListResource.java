@@ -3,6 +3,8 @@ package dev.parley.http.api.config;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.ProgramForm;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
+import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.LayerReader;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -10,7 +12,6 @@ import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
@@ -68,12 +69,12 @@ public final class ConfigListResource implements Resource {
         boolean isRelative = params.flag("relative");
         Bytes folder = folder(params.bound("prefix").orElse(Bytes.EMPTY));
         KeyRange range = isRelative ? KeyRange.prefix(folder) : prefix(params);
-        var redactor = new HistoryRedactor(request.caller());
+        var redactor = new HistoryRedactor(request.caller()::may);
         var filter = ReadableFilter.of(request.caller(), params, range);
         DigestReads.PendingRead pending = reads.prepare(request, params);
         Function<OpenRead, Answer> evaluate = read -> {
             try (DigestEvaluation evaluation = pending.evaluation(read)) {
-                OpenRead visible = redactor.redact(filter.apply(read));
+                OpenRead visible = filter.apply(read).redactedBy(redactor);
                 Listing listing = isRelative
                         ? relative(visible, evaluation::reserveHeap, folder, form)
                         : absolute(visible, range, form);
@@ -104,12 +105,14 @@ public final class ConfigListResource implements Resource {
 
     private static Listing relative(OpenRead read, LongConsumer reserveHeap, Bytes folder, ProgramForm form) {
         if (form == ProgramForm.PROPERTIES || form == ProgramForm.ENV) {
-            LayerReader.Merged merged = LayerReader.merge(read, List.of(folder), reserveHeap);
+            LayerReader.Merged merged =
+                    ConfigReads.bounded(read, () -> LayerReader.merge(read, List.of(folder), reserveHeap));
             return new Listing(
                     merged.layers(),
                     () -> ConfigForms.relativeLines(form, merged.config().scalars()));
         }
-        Map<String, Bytes> entries = LayerReader.entries(read, KeyRange.prefix(folder), folder.size());
+        Map<String, Bytes> entries =
+                ConfigReads.bounded(read, () -> LayerReader.entries(read, KeyRange.prefix(folder), folder.size()));
         return new Listing(List.of(new ConfigLayer("", entries)), () -> ConfigForms.relative(form, entries));
     }
 
@@ -119,7 +122,7 @@ public final class ConfigListResource implements Resource {
     }
 
     private static Map<String, Bytes> entries(OpenRead read, KeyRange range) {
-        return LayerReader.entries(read, range, 0);
+        return ConfigReads.bounded(read, () -> LayerReader.entries(read, range, 0));
     }
 
     // -- differences ----------------------------------------------------------------------------------------------
@@ -134,10 +137,10 @@ public final class ConfigListResource implements Resource {
                     .orElseThrow(() -> Problem.parameter(
                             "from", "The parameter \"from\" is required. Set it to the revision to compare against."));
             long to = params.number("to", 0, Numbers.MAX).orElse(read.revision());
-            var redactor = new HistoryRedactor(request.caller());
+            var redactor = new HistoryRedactor(request.caller()::may);
             var filter = ReadableFilter.of(request.caller(), params, range);
             Function<OpenRead, Map<String, Bytes>> visible =
-                    past -> entries(redactor.redact(filter.apply(past)), range);
+                    past -> entries(filter.apply(past).redactedBy(redactor), range);
             Map<String, Bytes> before = ConfigReads.at(read, "from", from, visible);
             Map<String, Bytes> after = ConfigReads.at(read, "to", to, visible);
             return filter.mark(read.mark(Answer.json(200, differences(from, to, before, after))));

@@ -1,15 +1,18 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.read.LayerReader;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.read.ClientReplica;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.message.Answer;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
 import dev.parley.store.config.ArchivedConfig;
 import dev.parley.store.replica.Replica;
-import dev.parley.store.view.ClusterState;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Reads the configuration at past revisions, including those that are compacted and only the archive still has. */
 public final class ConfigReads {
@@ -48,13 +51,23 @@ public final class ConfigReads {
         if (revision > newest.revision()) {
             throw newest.mark(Compaction.ahead(field, newest.revision()));
         }
-        if (revision >= ClusterState.compactionRevision(newest.view())) {
-            return reader.apply(newest.at(revision));
-        }
         try {
-            return reader.apply(newest.at(revision, new ArchivedConfig(newest.view(), newest.revision())));
+            return reader.apply(newest.at(revision, newest.configAt(revision)));
         } catch (ArchivedConfig.VersionGone gone) {
             throw newest.mark(Compaction.problem(field, gone.readableSince()));
+        }
+    }
+
+    /** Runs a {@link LayerReader} on the read. */
+    static <T> T bounded(OpenRead read, Supplier<T> reader) {
+        try {
+            return reader.get();
+        } catch (LayerReader.TooLarge tooLarge) {
+            throw read.mark(Problem.of(
+                    ProblemType.ANSWER_TOO_LARGE,
+                    "prefix",
+                    "The selected entries exceed " + LayerReader.BYTES_MAX
+                            + " bytes. Use a longer prefix to select fewer entries."));
         }
     }
 }

@@ -1,8 +1,13 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.change.Agreed;
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.Release;
+import dev.parley.coordination.config.change.ReleaseTerms;
+import dev.parley.coordination.config.change.Released;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.caller.WriteHeaders;
-import dev.parley.http.api.config.ConfigChanges.Agreed;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -16,7 +21,6 @@ import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
 import io.javalin.http.Context;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -24,43 +28,50 @@ import java.util.stream.Stream;
 public final class ConfigReleaseResource implements Resource {
     private static final List<String> RELEASE_PARAMETERS = Stream.concat(
                     ConfigResource.WRITE_PARAMETERS.stream(),
-                    Stream.of(ConfigChanges.DRY_RUN, ConfigChanges.EFFECT, ChangeEffect.VALUES))
+                    Stream.of(ChangeRequests.DRY_RUN, ChangeRequests.EFFECT, ChangeRequests.VALUES))
             .toList();
 
-    private final ConfigChanges agreements;
+    private final ConfigService service;
 
-    public ConfigReleaseResource(ConfigChanges agreements) {
-        this.agreements = agreements;
+    public ConfigReleaseResource(ConfigService service) {
+        this.service = service;
     }
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.conditional("/v1/config-releases", ConfigChanges.RIGHTS, AuditClass.CONTROL)
+        return List.of(Route.conditional("/v1/config-releases", ChangeRequests.RIGHTS, AuditClass.CONTROL)
                 .post("change the configuration", this::release));
     }
+
+    private record Body(List<ConfigChange> changes, ReleaseTerms terms) {}
 
     private Answer release(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(RELEASE_PARAMETERS);
-        if (params.flag(ChangeEffect.VALUES) && !params.flag(ConfigChanges.EFFECT)) {
-            throw Problem.parameter(ChangeEffect.VALUES, "The parameter values requires effect=true.");
+        if (params.flag(ChangeRequests.VALUES) && !params.flag(ChangeRequests.EFFECT)) {
+            throw Problem.parameter(ChangeRequests.VALUES, "The parameter values requires effect=true.");
         }
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
-        ReleaseBody release = JsonObject.read(request, content, body -> {
-            body.only(List.of("changes", "comment", "unchanged", "restores"));
-            return ReleaseBody.read(request, body).restoring(body);
+        Body body = JsonObject.read(request, content, fields -> {
+            fields.only(List.of("changes", "comment", "unchanged", "restores"));
+            return new Body(
+                    ReleaseBody.changes(fields),
+                    ReleaseBody.terms(request, params, fields).restoring(ReleaseBody.restores(fields)));
         });
-        if (ConfigChanges.isDryRun(params)) {
+        ChangeContext context = ChangeRequests.context(request, companions, content, params.timeout());
+        Release release = ChangeProblems.orRefuse(request, service.prepare(context, body.changes(), body.terms()));
+        if (ChangeRequests.isDryRun(params)) {
             request.trail().describe("preview a change of " + ConfigPhrases.valuesOf(release.changes()));
-            return new DryRun(agreements, request)
-                    .answer(release.proposal(request, params, Optional.empty()), List.of(), release.warnings(request));
+            return ChangeJson.preview(
+                    release,
+                    ChangeProblems.orRefuse(request, service.preview(context, release, ChangeRequests.detail(params))));
         }
         request.trail().describe(ConfigPhrases.release(release.changes()));
-        Agreed agreed =
-                agreements.agree(request, companions, content, release.proposal(request, params, Optional.empty()));
-        return answer(agreed, release.changes(), json -> release.warnings(request)
-                .writeAfterCommit(json, agreed.committed().revision()));
+        request.trail().quote(body.terms().comment());
+        Released released = ChangeProblems.orRefuse(request, service.commit(context, release));
+        return answer(
+                released.agreed(), release.changes(), json -> ChangeJson.warningsIfAny(json, released.warnings()));
     }
 
     /**
@@ -70,7 +81,7 @@ public final class ConfigReleaseResource implements Resource {
     public static Answer answer(Agreed agreed, List<ConfigChange> told, Consumer<JsonWriter> notes) {
         JsonWriter json = new JsonWriter(512);
         json.object();
-        ConfigChanges.paths(json, told);
+        ChangeJson.paths(json, told);
         writeSecrets(json, told);
         notes.accept(json);
         ConfigResource.describe(json, agreed);

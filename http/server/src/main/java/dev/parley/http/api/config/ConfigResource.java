@@ -1,11 +1,14 @@
 package dev.parley.http.api.config;
 
-import dev.parley.coordination.config.ConfigProposer;
-import dev.parley.coordination.config.ConfigProposer.AppliedBy;
-import dev.parley.coordination.config.edit.ChangeSource;
+import dev.parley.coordination.config.change.Agreed;
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.Release;
+import dev.parley.coordination.config.change.ReleaseTerms;
+import dev.parley.coordination.config.change.Released;
+import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.WriteHeaders;
-import dev.parley.http.api.config.ConfigChanges.Agreed;
 import dev.parley.http.api.poll.LongPoll;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
@@ -15,14 +18,11 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.api.secret.HistoryRedactor;
-import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
 import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.JsonWriter;
-import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Percent;
@@ -31,7 +31,6 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
-import dev.parley.store.command.ConfigCommand.Propose.Quorum;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -51,7 +50,7 @@ import java.util.stream.Stream;
 /** {@code /v1/config/<path>}: one entry of the configuration, changed by agreement of the members. */
 public final class ConfigResource implements Resource {
     public static final List<String> WRITE_PARAMETERS =
-            List.of("quorum", "applied", "timeout", UnsealGuard.PARAMETER, EmergencyParameter.NAME);
+            List.of("quorum", "applied", "timeout", ChangeRequests.UNSEAL, ChangeRequests.EMERGENCY);
     static final int COMMENT_CHARS_MAX = 1_000;
 
     private static final List<String> READ_PARAMETERS = Stream.concat(
@@ -60,16 +59,16 @@ public final class ConfigResource implements Resource {
 
     /** Of one path; several have their comment in the body. */
     private static final List<String> PATH_PARAMETERS =
-            List.of("quorum", "applied", "timeout", "comment", UnsealGuard.PARAMETER, EmergencyParameter.NAME);
+            List.of("quorum", "applied", "timeout", "comment", ChangeRequests.UNSEAL, ChangeRequests.EMERGENCY);
 
-    private final ConfigChanges changes;
+    private final ConfigService service;
     private final LongPoll longPoll;
     private final ConfigClients clients;
     private final WaitingClients waiting;
 
-    public ConfigResource(ConfigChanges changes, LongPoll longPoll, ConfigClients clients, WaitingClients waiting) {
+    public ConfigResource(ConfigService service, LongPoll longPoll, ConfigClients clients, WaitingClients waiting) {
         this.waiting = waiting;
-        this.changes = changes;
+        this.service = service;
         this.longPoll = longPoll;
         this.clients = clients;
     }
@@ -93,8 +92,8 @@ public final class ConfigResource implements Resource {
         Conditions conditions = Conditions.of(request);
         Optional<Duration> wait = Preferences.wait(request);
         if (wait.isEmpty() || !conditions.hasIfNoneMatch() || level.revision().isPresent()) {
-            var redactor = new HistoryRedactor(request.caller());
-            return ConfigReads.answer(level, seen, read -> evaluate(redactor.redact(read), path, conditions));
+            var redactor = new HistoryRedactor(request.caller()::may);
+            return ConfigReads.answer(level, seen, read -> evaluate(read.redactedBy(redactor), path, conditions));
         }
         Supplier<Answer> answer = () -> longPoll.on(seen)
                 .await(request, level, Keyspace.CONFIG, path, wait.get(), read -> evaluate(read, path, conditions));
@@ -129,14 +128,16 @@ public final class ConfigResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(Limits.VALUE_BYTES_MAX);
         Bytes json = JsonReader.written(request, content, Limits.VALUE_BYTES_MAX);
-        ConfigProposer.Request change =
-                change(params, List.of(new ConfigChange(path, Optional.of(json))), conditions, comment(params));
-        Agreed agreed = changes.agree(request, companions, content, change);
+        Released released = commit(
+                request,
+                ChangeRequests.context(request, companions, content, params.timeout()),
+                new ConfigChange(path, Optional.of(json)),
+                ReleaseBody.terms(params, conditions, comment(params)));
+        Agreed agreed = released.agreed();
         JsonWriter body = new JsonWriter(json.size() + 256);
         body.object().name("path").utf8(path.bytes().unsafeArray());
         body.name("value").json(json.unsafeArray());
-        new ResultWarnings(request, change.changes(), ChangeSource.ENTRIES)
-                .writeAfterCommit(body, agreed.committed().revision());
+        ChangeJson.warningsIfAny(body, released.warnings());
         describe(body, agreed);
         int status = agreed.committed().pending().isEmpty() ? isNew(request.replica(), path, agreed) ? 201 : 200 : 202;
         Answer answer = answer(status, body, agreed).etag(agreed.committed().revision());
@@ -153,21 +154,29 @@ public final class ConfigResource implements Resource {
         Params params = request.params(PATH_PARAMETERS);
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
-        ConfigProposer.Request change =
-                change(params, List.of(new ConfigChange(path, Optional.empty())), conditions, comment(params));
-        Agreed agreed = changes.agree(request, companions, Bytes.EMPTY, change);
-        var warnings = new ResultWarnings(request, change.changes(), ChangeSource.ENTRIES);
+        Released released = commit(
+                request,
+                ChangeRequests.context(request, companions, Bytes.EMPTY, params.timeout()),
+                new ConfigChange(path, Optional.empty()),
+                ReleaseBody.terms(params, conditions, comment(params)));
+        Agreed agreed = released.agreed();
         long revision = agreed.committed().revision();
         if (!agreed.committed().pending().isEmpty()) {
             JsonWriter body = new JsonWriter(256);
             body.object().name("path").utf8(path.bytes().unsafeArray());
             describe(body, agreed);
-            return warnings.addHeader(answer(202, body, agreed), revision);
+            return ChangeJson.withWarningsHeader(answer(202, body, agreed), released.warnings());
         }
-        Answer answer = warnings.addHeader(Answer.of(204).revision(revision), revision);
+        Answer answer = ChangeJson.withWarningsHeader(Answer.of(204).revision(revision), released.warnings());
         mark(answer, agreed);
         return answer.header(
                 "Parley-Deleted", changed(request.replica(), path, agreed).isPresent() ? 1 : 0);
+    }
+
+    private Released commit(ApiRequest request, ChangeContext context, ConfigChange change, ReleaseTerms terms) {
+        request.trail().quote(terms.comment());
+        Release release = ChangeProblems.orRefuse(request, service.prepare(context, List.of(change), terms));
+        return ChangeProblems.orRefuse(request, service.commit(context, release));
     }
 
     public static String comment(Params params) {
@@ -195,41 +204,6 @@ public final class ConfigResource implements Resource {
         return changed(replica, path, agreed)
                 .filter(version -> version instanceof Version.Live live && live.version() == 1)
                 .isPresent();
-    }
-
-    static ConfigProposer.Request change(
-            Params params, List<ConfigChange> changes, Conditions conditions, String comment) {
-        return new ConfigProposer.Request(
-                changes,
-                params.text("quorum").map(ConfigResource::quorum).orElseGet(Quorum.Majority::new),
-                appliedBy(params),
-                conditions.forWrite(),
-                comment,
-                params.timeout(),
-                Optional.empty(),
-                Optional.empty());
-    }
-
-    private static Quorum quorum(String text) {
-        return switch (text) {
-            case "majority" -> new Quorum.Majority();
-            case "all" -> new Quorum.All();
-            default ->
-                new Quorum.Exactly(Numbers.parse(text)
-                        .filter(votes -> votes >= 1 && votes <= Limits.MEMBERS_MAX)
-                        .orElseThrow(() ->
-                                Problem.parameter("quorum", "quorum must be majority, all or a number of members."))
-                        .intValue());
-        };
-    }
-
-    static AppliedBy appliedBy(Params params) {
-        return switch (params.text("applied").orElse("none")) {
-            case "none" -> AppliedBy.NONE;
-            case "majority" -> AppliedBy.MAJORITY;
-            case "all" -> AppliedBy.ALL;
-            default -> throw Problem.parameter("applied", "applied must be none, majority or all.");
-        };
     }
 
     /** The rest of what every change by agreement answers, and the end of the object. */

@@ -1,6 +1,8 @@
 package dev.parley.http.api.config;
 
-import dev.parley.coordination.config.queue.ChangedPaths;
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.Submitted;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
@@ -22,9 +24,7 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
-import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
-import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
@@ -32,15 +32,11 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Version;
-import dev.parley.store.replica.Replica.Result;
-import dev.parley.store.view.CommandNeeds;
 import dev.parley.store.view.ConfigSchemas;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.LongFunction;
 
 /** {@code /v1/config-schemas/<prefix>}: by which JSON Schema the members judge values. */
 public final class ConfigSchemaResource implements Resource {
@@ -49,12 +45,10 @@ public final class ConfigSchemaResource implements Resource {
             ? List.of()
             : List.of(Need.of(Verb.READ, AccessKind.CONFIG, new SchemaScope(PathKeys.ofPath(prefix)).writtenRange())));
 
-    private final PrefixSchemaCheck check;
-    private final ConfigChanges changes;
+    private final ConfigService service;
 
-    public ConfigSchemaResource(ConfigChanges changes) {
-        this.check = new PrefixSchemaCheck(changes.applications().checker());
-        this.changes = changes;
+    public ConfigSchemaResource(ConfigService service) {
+        this.service = service;
     }
 
     @Override
@@ -113,57 +107,36 @@ public final class ConfigSchemaResource implements Resource {
         }
     }
 
-    private static Key prefixToChange(Context ctx) {
+    private Key prefixToChange(Context ctx) {
         Key prefix = PathKeys.ofPath(ctx.pathParam("prefix"));
-        Caller caller = ApiRequest.of(ctx).caller();
-        SchemaPermission.require(
-                caller, CommandNeeds.toChangeSchema(new SchemaScope(prefix).writtenRange(), caller::may));
-        return prefix;
+        ApiRequest request = ApiRequest.of(ctx);
+        return ChangeProblems.orRefuse(request, service.authorizeSchema(ChangeRequests.readOnly(request), prefix));
     }
 
-    /** Judged here, stored only if what was judged is still what is there; otherwise judged again. */
     private Answer put(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Key prefix = prefixToChange(ctx);
-        Params params = request.params(List.of("force", "timeout", EmergencyParameter.NAME));
+        Params params = request.params(List.of("force", "timeout", ChangeRequests.EMERGENCY));
         boolean force = params.flag("force");
         Duration timeout = params.timeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(Limits.VALUE_BYTES_MAX);
         Bytes schema = JsonReader.written(request, content, Limits.VALUE_BYTES_MAX);
-        PrefixSchemaCheck.requireReadable(request.caller(), prefix);
-        check.requireWellFormed(schema, "");
-        var attempts = new ChangeAttempts(changes, request, companions, content, timeout);
-        if (!force) {
-            attempts.catchUp();
-        }
-        LongFunction<Command> checkedAt = revision -> EmergencyParameter.apply(
-                request, conditions.before(new ConfigCommand.PutSchema(prefix, schema, revision)));
-        Result result = attempts.runWithoutVote(ChangeComputation.of(
-                ChangeFootprint.ofSchema(prefix),
-                ChangedPaths.of(List.of(), List.of(prefix)),
-                List.of(new ConfigChange(prefix, Optional.of(schema))),
-                () -> checkedAt.apply(force ? 0 : judge(request, attempts, prefix, schema))));
-        return Outcomes.answer(result, ConfigChanges.asked(request.caller(), checkedAt.apply(0)));
-    }
-
-    /** @return the revision as of which every value holds */
-    private long judge(ApiRequest request, ChangeAttempts attempts, Key prefix, Bytes schema) {
-        try (OpenRead read = attempts.read()) {
-            check.requireSatisfied(read, request.caller(), prefix, schema, Set.of());
-            return Math.max(1, read.revision());
-        }
+        ChangeContext context = ChangeRequests.context(request, companions, content, timeout);
+        Submitted put = ChangeProblems.orRefuse(
+                request, service.putSchema(context, prefix, schema, conditions.forWrite(), force));
+        return Outcomes.answer(put.result(), ChangeProblems.asked(request.caller(), put.command()));
     }
 
     private Answer delete(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Key prefix = prefixToChange(ctx);
         Duration timeout =
-                request.params(List.of("timeout", EmergencyParameter.NAME)).timeout();
-        Command command = EmergencyParameter.apply(
-                request, Conditions.of(request).before(new ConfigCommand.DeleteSchema(prefix)));
-        WriteHeaders companions = WriteHeaders.of(request);
-        return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);
+                request.params(List.of("timeout", ChangeRequests.EMERGENCY)).timeout();
+        Command command = Conditions.of(request).before(new ConfigCommand.DeleteSchema(prefix));
+        ChangeContext context = ChangeRequests.context(request, WriteHeaders.of(request), Bytes.EMPTY, timeout);
+        Submitted deleted = ChangeProblems.orRefuse(request, service.submit(context, command));
+        return Outcomes.answer(deleted.result(), Outcomes.Asked.of(deleted.command()));
     }
 }

@@ -7,9 +7,10 @@ import com.google.common.primitives.Ints;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.LayerStack;
+import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.LayerReader;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -19,7 +20,6 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Version;
-import dev.parley.store.view.ClusterState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class MergeCache {
 
     /** As {@link LayerReader#merge}. */
     public Result merge(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
-        if (isFromArchive(read)) {
+        if (read.isFromArchive()) {
             return mergeNow(read, prefixes, reserveHeap);
         }
         // Every write of a key raises the store's revision, so a busy store would never hit the cache by that revision.
@@ -144,11 +144,6 @@ public final class MergeCache {
         }
     }
 
-    static boolean isFromArchive(OpenRead read) {
-        return read.revision() < read.view().position().revision()
-                && read.revision() < ClusterState.compactionRevision(read.view());
-    }
-
     private List<Key> rolledOutPaths(OpenRead read, Layers layers) {
         List<Key> known = rolledOutPaths.getIfPresent(layers);
         if (known != null) {
@@ -164,7 +159,7 @@ public final class MergeCache {
 
     /** Merges without the cache. */
     static Result mergeNow(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
-        LayerReader.Merged merged = LayerReader.merge(read, prefixes, reserveHeap);
+        LayerReader.Merged merged = ConfigReads.bounded(read, () -> LayerReader.merge(read, prefixes, reserveHeap));
         List<Need> toOpen = merged.layers().stream()
                 .filter(layer -> layer.entries().values().stream().anyMatch(SealedText::needsOpening))
                 .map(layer -> HistoryRedactor.toOpen(layer.prefix()))

@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.read.ReadLevel;
@@ -7,7 +8,6 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.AuditText;
 import dev.parley.http.message.Answer;

@@ -1,6 +1,7 @@
 package dev.parley.http.api.instance;
 
 import dev.parley.coordination.OnDemandClient;
+import dev.parley.coordination.config.fleet.InstanceDirectory;
 import dev.parley.coordination.config.fleet.LiveInstances;
 import dev.parley.coordination.config.fleet.MissingInstances;
 import dev.parley.coordination.config.fleet.Sighting;
@@ -36,7 +37,7 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Asks the nodes of the cluster for the instances that are connected to them. Thread-safe. */
-public final class FleetDirectory {
+public final class FleetDirectory implements InstanceDirectory {
     static final String INTERNAL_PATH = "/internal/v1/config-instances";
 
     /** Asks for {@link InstanceRegistry#recentReaders}. An older node ignores this parameter, and lists its live instances. */
@@ -89,6 +90,7 @@ public final class FleetDirectory {
     }
 
     /** Waits for the other nodes, for a few seconds at most. A node without a session serves no instances, and is not asked. */
+    @Override
     public LiveInstances fleet(MapView view) {
         List<Members.Member> members = Members.all(view);
         var responses = askOthers(
@@ -109,7 +111,7 @@ public final class FleetDirectory {
         return new LiveInstances(byApplication, isComplete, missing);
     }
 
-    /** At least one instance for each target that was read recently from a running node. */
+    @Override
     public LiveInstances recentReaders(MapView view) {
         var responses = askOthers(
                 Members.all(view).stream()

@@ -2,6 +2,7 @@ package dev.parley.http.api.overview;
 
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.config.ApplicationReads;
@@ -11,7 +12,6 @@ import dev.parley.http.api.config.MergeCache;
 import dev.parley.http.api.read.NameLists;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
-import dev.parley.http.api.review.ReviewEffects;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -44,10 +44,10 @@ import java.util.stream.Stream;
  */
 public final class ConfigOverviewResource implements Resource {
     private final MergeCache merges;
-    private final ReviewEffects reviewEffects;
+    private final ConfigService service;
 
-    public ConfigOverviewResource(ApplicationReads applications, ReviewEffects reviewEffects) {
-        this.reviewEffects = reviewEffects;
+    public ConfigOverviewResource(ApplicationReads applications, ConfigService service) {
+        this.service = service;
         this.merges = applications.merges();
     }
 
@@ -71,7 +71,7 @@ public final class ConfigOverviewResource implements Resource {
             throw Problem.parameter("application", "application must be " + LayerNames.RULE + ".");
         }
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
-            var activity = new LayerActivity(request, read, reviewEffects);
+            var activity = new LayerActivity(request, read, service);
             var protections = Protections.all(read.view(), read.revision());
             var freezes = Protections.freezes(read.view(), read.revision());
             Stream<String> layers = application

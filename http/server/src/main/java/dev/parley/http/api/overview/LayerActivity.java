@@ -1,9 +1,10 @@
 package dev.parley.http.api.overview;
 
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.service.ConfigService;
+import dev.parley.http.api.config.ChangeRequests;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.RolloutAccess;
-import dev.parley.http.api.review.ReviewEffects;
 import dev.parley.http.api.review.ReviewJson;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.store.config.ReviewCheck;
@@ -30,10 +31,10 @@ final class LayerActivity {
     private final Map<String, List<Rollout>> rollouts = new HashMap<>();
     private final Map<String, List<Long>> reviews = new HashMap<>();
 
-    LayerActivity(ApiRequest request, OpenRead read, ReviewEffects effects) {
+    LayerActivity(ApiRequest request, OpenRead read, ConfigService service) {
         this.request = request;
         addRollouts(read);
-        addReviews(read, effects);
+        addReviews(read, service);
     }
 
     /** Includes the layers that will exist only once a roll-out or review has created them. */
@@ -70,12 +71,12 @@ final class LayerActivity {
         });
     }
 
-    private void addReviews(OpenRead read, ReviewEffects effects) {
-        var outdated = effects.outdatedIn(request, read);
+    private void addReviews(OpenRead read, ConfigService service) {
+        var outdated = service.outdatedReviews(ChangeRequests.readOnly(request), read);
         Reviews.all(read.view(), read.revision()).stream()
                 .filter(review -> review.awaitsDecision(read.view()))
                 .map(review -> new ReviewCheck(read.view(), read.revision(), review))
-                .filter(check -> ReviewJson.isVisible(request.caller(), check)
+                .filter(check -> ReviewJson.access(request.caller()).isVisible(check)
                         && outdated.apply(check).isEmpty())
                 .forEach(check -> layersOf(check.paths())
                         .forEach(layer -> add(reviews, layer, check.review().id())));

@@ -6,6 +6,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.ReadThrough;
 import dev.parley.store.data.RevisionRecord;
 import dev.parley.store.replica.Replica;
+import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.storage.StateStore;
@@ -49,11 +50,6 @@ public record ClientReplica(Replica replica, ConfigClient client, ClientMap.Read
         public void close() {
             state.close();
         }
-    }
-
-    /** The state with only the stable values, whether or not the view is a client's. */
-    public static StateView withoutClient(StateView view) {
-        return view instanceof ClientView seen ? seen.state() : view;
     }
 
     private StateView seen(StateView state) {

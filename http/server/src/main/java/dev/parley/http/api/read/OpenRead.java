@@ -1,5 +1,7 @@
 package dev.parley.http.api.read;
 
+import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
@@ -14,76 +16,51 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** A state that a request reads, at one revision. The caller of {@link ReadLevel#open} closes it. */
-public final class OpenRead implements AutoCloseable {
-    private final StateView view;
-
-    /** Where {@link #get} and {@link #scan} read; the view itself unless the revision is compacted. */
-    private final MapView entries;
+public final class OpenRead extends StateSnapshot {
 
     private final long ageMillis;
     private final boolean stale;
-    private final long revision;
 
     OpenRead(StateView view, long ageMillis, boolean stale) {
         this(view, view, ageMillis, stale, view.position().revision());
     }
 
     private OpenRead(StateView view, MapView entries, long ageMillis, boolean stale, long revision) {
-        this.view = view;
-        this.entries = entries;
+        super(view, entries, revision);
         this.ageMillis = ageMillis;
         this.stale = stale;
-        this.revision = revision;
     }
 
-    /** This state at an earlier revision. Closing one closes both. */
+    @Override
     public OpenRead at(long earlier) {
-        return at(earlier, view);
+        return at(earlier, view());
     }
 
-    /** As {@link #at(long)}, with the entries read from another source. */
+    @Override
     public OpenRead at(long earlier, MapView source) {
-        return new OpenRead(view, source, ageMillis, stale, earlier);
+        return new OpenRead(view(), source, ageMillis, stale, earlier);
     }
 
     /** This read with its entries passed through a filter. Closing one closes both. */
     public OpenRead through(UnaryOperator<MapView> filter) {
-        return at(revision, filter.apply(entries));
+        return at(revision(), filter.apply(entries()));
     }
 
-    /** Whether this read is at an earlier revision than the newest one of its state. */
-    public boolean isHistorical() {
-        return revision < view.position().revision();
-    }
-
-    public long revision() {
-        return revision;
+    /** As {@link HistoryRedactor#redact(StateSnapshot)}. */
+    public OpenRead redactedBy(HistoryRedactor redactor) {
+        return isHistorical() ? through(entries -> redactor.redact(view(), entries)) : this;
     }
 
     public Optional<Version.Live> get(Key key) {
         return get(Keyspace.KV, key);
     }
 
-    public Optional<Version.Live> get(Keyspace keyspace, Key key) {
-        return entries.liveAt(keyspace, key, revision);
-    }
-
     public void scan(KeyRange range, boolean reverse, MapView.Visitor visitor) {
         scan(Keyspace.KV, range, reverse, visitor);
     }
 
-    public void scan(Keyspace keyspace, KeyRange range, boolean reverse, MapView.Visitor visitor) {
-        if (!range.isEmpty()) {
-            entries.scan(keyspace, range, revision, reverse, visitor);
-        }
-    }
-
     public long count(KeyRange range) {
-        return range.isEmpty() ? 0 : entries.count(Keyspace.KV, range, revision);
-    }
-
-    public StateView view() {
-        return view;
+        return range.isEmpty() ? 0 : entries().count(Keyspace.KV, range, revision());
     }
 
     /**
@@ -100,7 +77,7 @@ public final class OpenRead implements AutoCloseable {
 
     /** Adds the headers that say which revision the answer reflects, and how current that was. */
     public Answer mark(Answer answer) {
-        return markLevel(answer.revision(revision));
+        return markLevel(answer.revision(revision()));
     }
 
     /** Adds only the headers that say how current the state was. */
@@ -113,15 +90,10 @@ public final class OpenRead implements AutoCloseable {
 
     /** As {@link #mark(Answer)}, for a problem that was found in this state. */
     public Problem mark(Problem problem) {
-        Problem marked = problem.header(Answer.REVISION, revision);
+        Problem marked = problem.header(Answer.REVISION, revision());
         if (!stale) {
             return marked.withHeader("Parley-Consistency", "linearizable");
         }
         return marked.withHeader("Parley-Consistency", "stale").header("Age", ageMillis / 1_000);
-    }
-
-    @Override
-    public void close() {
-        view.close();
     }
 }

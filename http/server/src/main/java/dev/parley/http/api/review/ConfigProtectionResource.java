@@ -1,9 +1,16 @@
 package dev.parley.http.api.review;
 
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.Staging;
+import dev.parley.coordination.config.change.Submitted;
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.ConfigJson;
+import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.config.ChangeProblems;
+import dev.parley.http.api.config.ChangeRequests;
 import dev.parley.http.api.config.ConfigResource;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -62,6 +69,12 @@ public final class ConfigProtectionResource implements Resource {
     private static final List<String> PARAMETERS = List.of("profiles", "prefix", "timeout");
     private static final Duration FIRST_STAGE_MIN_DEFAULT = Duration.ofMinutes(1);
     private static final int BODY_BYTES_MAX = 64 << 10;
+
+    private final ConfigService service;
+
+    public ConfigProtectionResource(ConfigService service) {
+        this.service = service;
+    }
 
     @Override
     public List<Route> routes() {
@@ -138,18 +151,20 @@ public final class ConfigProtectionResource implements Resource {
         });
     }
 
-    private static Answer delete(Context ctx, Function<ProtectedScope.Selection, ProtectionCommand> command) {
+    private Answer delete(Context ctx, Function<ProtectedScope.Selection, ProtectionCommand> command) {
         ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(PARAMETERS);
         return submit(request, params, command.apply(selection(params)), Bytes.EMPTY);
     }
 
-    private static Answer submit(ApiRequest request, Params params, ProtectionCommand command, Bytes content) {
+    private Answer submit(ApiRequest request, Params params, ProtectionCommand command, Bytes content) {
         request.trail().describe(phrase(command));
         if (command instanceof ProtectionCommand.Freeze freeze) {
             request.trail().quote(freeze.comment());
         }
-        return WriteHeaders.of(request).write(request.replica(), command, request, content, params.timeout());
+        ChangeContext context = ChangeRequests.context(request, WriteHeaders.of(request), content, params.timeout());
+        Submitted submitted = ChangeProblems.orRefuse(request, service.submit(context, command));
+        return Outcomes.answer(submitted.result(), Outcomes.Asked.of(command));
     }
 
     private static String phrase(List<ProtectedScope> scopes) {
@@ -225,7 +240,7 @@ public final class ConfigProtectionResource implements Resource {
                 .orElse(staged ? FIRST_STAGE_MIN_DEFAULT : Duration.ZERO);
         List<RolloutPlan.Stage> stages = RolloutBody.stages(body);
         var policy = new ProtectionPolicy((int) approvals, roles, users, firstStageMin, stages);
-        if (!stages.isEmpty() && !(staged && policy.accepts(RolloutBody.planOf(stages)))) {
+        if (!stages.isEmpty() && !(staged && policy.accepts(Staging.planOf(stages)))) {
             throw Problem.field(
                     "/stages",
                     "Default stages need \"staged\", and a first stage that reaches only some clients and lasts at least min_duration.");

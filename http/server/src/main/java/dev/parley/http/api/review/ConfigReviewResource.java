@@ -1,22 +1,26 @@
 package dev.parley.http.api.review;
 
-import dev.parley.coordination.config.ConfigProposer;
-import dev.parley.coordination.config.HealthQueries;
-import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.coordination.config.change.Agreed;
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.Release;
+import dev.parley.coordination.config.change.Submitted;
+import dev.parley.coordination.config.review.ReviewAccess;
+import dev.parley.coordination.config.review.ReviewRequest;
+import dev.parley.coordination.config.review.ReviewSubmissions;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.WriteHeaders;
-import dev.parley.http.api.config.ChangeObstacles;
-import dev.parley.http.api.config.ConfigChanges;
+import dev.parley.http.api.config.ChangeJson;
+import dev.parley.http.api.config.ChangeProblems;
+import dev.parley.http.api.config.ChangeRequests;
 import dev.parley.http.api.config.ConfigPhrases;
 import dev.parley.http.api.config.ConfigResource;
-import dev.parley.http.api.config.ResultWarnings;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.audit.AuditText;
 import dev.parley.http.message.Answer;
@@ -32,8 +36,6 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewCommand;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.command.SchemaEdit;
-import dev.parley.store.command.Submission;
-import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
@@ -54,17 +56,10 @@ public final class ConfigReviewResource implements Resource {
                     ReadLevel.NEWEST.stream(), Stream.of("state", "approvable"))
             .toList();
 
-    private final ConfigChanges changes;
-    private final ReviewEffects effects;
-    private final HealthQueries healthQueries;
-    private final ReviewKeys keys;
+    private final ConfigService service;
 
-    public ConfigReviewResource(
-            ConfigChanges changes, ReviewEffects effects, HealthQueries healthQueries, SealingKeys keys) {
-        this.keys = new ReviewKeys(keys);
-        this.effects = effects;
-        this.changes = changes;
-        this.healthQueries = healthQueries;
+    public ConfigReviewResource(ConfigService service) {
+        this.service = service;
     }
 
     @Override
@@ -83,36 +78,28 @@ public final class ConfigReviewResource implements Resource {
 
     private Answer open(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(List.of("quorum", "timeout", UnsealGuard.PARAMETER));
-        ReviewSubmissions submissions = submissions(request, params.timeout());
+        Params params = request.params(List.of("quorum", "timeout", ChangeRequests.UNSEAL));
+        Duration timeout = params.timeout();
+        WriteHeaders headers = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         ReviewBody body = JsonObject.read(request, content, fields -> ReviewBody.read(request, params, fields));
-        List<Key> paths = body.entries().map(ConfigProposer.Request::paths).orElse(List.of());
-        String subject = subject(paths, body.schemas());
+        ChangeContext context = ChangeRequests.context(request, headers, content, timeout);
+        Optional<Release> entries = body.terms()
+                .map(terms -> ChangeProblems.orRefuse(
+                        request,
+                        body.rollback().isPresent()
+                                ? service.prepareReview(context, body.rollback().get(), terms)
+                                : service.prepare(context, body.changes(), terms)));
+        String subject = subject(entries.map(Release::paths).orElse(List.of()), body.schemas());
         request.trail().describe("request a review for " + subject);
         request.trail().quote(body.comment());
-        Submission submission = submissions.opening(body, content);
-        Result result = request.replica().submit(submission, params.timeout());
-        if (Outcomes.first(result) instanceof Result.Decided(Outcome.ReviewStored(long id), long revision)) {
-            request.trail().describe("request review " + id + " for " + subject);
-        }
-        Command asked = body.entries().map(ConfigProposer.Request::command).orElse(submission.command());
-        if (result instanceof Result.Decided decided && decided.outcome() instanceof Outcome.NeedsRollout) {
-            try (OpenRead read = readNewest(request, params.timeout())) {
-                throw ChangeObstacles.withStages(
-                        Outcomes.refusal(decided, ConfigChanges.asked(request.caller(), asked)),
-                        ProtectionCheck.ofPaths(read.view(), read.revision(), paths));
-            }
-        }
-        if (Outcomes.first(result) instanceof Result.Decided(Outcome.ReviewStored(long id), long revision)) {
-            var warnings = new ResultWarnings(
-                    request, body.entries().map(ConfigProposer.Request::changes).orElse(List.of()), body.source());
-            return show(request, id, revision, Outcomes.isReplay(result), params.timeout(), json -> {
-                warnings.writeAfterCommit(json, revision);
-                return Answer.json(201, json.end()).header("Location", "/v1/config-reviews/" + id);
-            });
-        }
-        return Outcomes.answer(result, ConfigChanges.asked(request.caller(), asked));
+        ReviewSubmissions.Opened opened = ChangeProblems.orRefuse(
+                request, service.openReview(context, new ReviewRequest(entries, body.schemas(), body.comment())));
+        request.trail().describe("request review " + opened.id() + " for " + subject);
+        return show(request, opened.id(), opened.revision(), opened.replayed(), timeout, json -> {
+            ChangeJson.warningsIfAny(json, opened.warnings());
+            return Answer.json(201, json.end()).header("Location", "/v1/config-reviews/" + opened.id());
+        });
     }
 
     /** What a review changes, for the audit log. */
@@ -130,34 +117,28 @@ public final class ConfigReviewResource implements Resource {
         return verb + " review " + id + " for " + subject(change.paths(), change.schemas());
     }
 
-    private ReviewSubmissions submissions(ApiRequest request, Duration timeout) {
-        return new ReviewSubmissions(changes, effects, keys, healthQueries, request, timeout);
-    }
-
     private Answer approve(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
-        ReviewSubmissions submissions = submissions(request, timeout);
+        ChangeContext context = ChangeRequests.context(request, WriteHeaders.of(request), Bytes.EMPTY, timeout);
         long id = idOf(ctx);
-        ReviewedChange reviewed = submissions.toApprove(id);
+        ReviewedChange reviewed = ChangeProblems.orRefuse(request, service.toApprove(context, id));
         String approval = phrase("approve", id, reviewed);
         request.trail().describe(approval);
         request.trail().quote(reviewed.comment());
-        Command asked = reviewed.toPropose()
-                .map(entries -> ConfigProposer.Request.of(entries, timeout).command())
-                .orElseGet(() -> new ReviewCommand.ApproveReview(id, 0, timeout.toMillis()));
-        ConfigProposer.Proposed proposed = submissions.approve(id, reviewed);
-        if (proposed.agreement() instanceof ConfigProposer.Agreement.NotProposed(Result result)) {
-            return answer(request, result, asked, timeout);
-        }
-        ConfigChanges.Agreed agreed = ConfigChanges.requireCommitted(request, asked, proposed);
-        ConfigProposal proposal = agreed.committed().proposal();
-        request.trail()
-                .describe(approval
-                        + (proposal.plan().isPresent()
-                                ? ", starting roll-out " + proposal.id()
-                                : ", publishing the change"));
-        return show(request, id, agreed.committed().revision(), agreed.replayed(), timeout, ConfigReviewResource::ok);
+        return switch (ChangeProblems.orRefuse(request, service.approve(context, id, reviewed))) {
+            case ReviewSubmissions.Approval.WithoutVote(Submitted submitted) ->
+                answer(request, submitted.result(), submitted.command(), timeout);
+            case ReviewSubmissions.Approval.Published(Agreed agreed) -> {
+                ConfigProposal proposal = agreed.committed().proposal();
+                request.trail()
+                        .describe(approval
+                                + (proposal.plan().isPresent()
+                                        ? ", starting roll-out " + proposal.id()
+                                        : ", publishing the change"));
+                yield show(request, id, agreed.revision(), agreed.replayed(), timeout, ConfigReviewResource::ok);
+            }
+        };
     }
 
     private Answer reject(Context ctx) {
@@ -165,19 +146,21 @@ public final class ConfigReviewResource implements Resource {
         Params params = request.params(List.of("comment", "timeout"));
         var reject = new ReviewCommand.RejectReview(idOf(ctx), ConfigResource.comment(params));
         request.trail().quote(ConfigResource.comment(params));
-        Submission submission = WriteHeaders.of(request).submission(reject, request, Bytes.EMPTY);
+        ChangeContext context =
+                ChangeRequests.context(request, WriteHeaders.of(request), Bytes.EMPTY, params.timeout());
         try (OpenRead read = readNewest(request, params.timeout())) {
             // The command's own refusal could name a path that the caller may not see.
             ReviewCheck check = ReviewJson.find(request.caller(), read, reject.review());
             request.trail().describe(phrase("reject", reject.review(), check.change()));
         }
-        return answer(request, request.replica().submit(submission, params.timeout()), reject, params.timeout());
+        Submitted rejected = ChangeProblems.orRefuse(request, service.submit(context, reject));
+        return answer(request, rejected.result(), reject, params.timeout());
     }
 
     private Answer answer(ApiRequest request, Result result, Command command, Duration timeout) {
         return Outcomes.first(result) instanceof Result.Decided(Outcome.ReviewStored(long id), long revision)
                 ? show(request, id, revision, Outcomes.isReplay(result), timeout, ConfigReviewResource::ok)
-                : Outcomes.answer(result, ConfigChanges.asked(request.caller(), command));
+                : Outcomes.answer(result, ChangeProblems.asked(request.caller(), command));
     }
 
     private static Answer ok(JsonWriter details) {
@@ -219,14 +202,17 @@ public final class ConfigReviewResource implements Resource {
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("revision").number(read.revision()).name("items").array();
-            var outdated = effects.outdatedIn(request, read);
+            var outdated = service.outdatedReviews(ChangeRequests.readOnly(request), read);
+            ReviewAccess access = ReviewJson.access(request.caller());
             Reviews.all(read.view(), read.revision()).reversed().stream()
                     .filter(review -> !onlyApprovable || review.awaitsDecision(read.view()))
                     .map(review -> new ReviewCheck(read.view(), read.revision(), review))
-                    .filter(check -> ReviewJson.isVisible(request.caller(), check))
-                    .filter(check -> !onlyApprovable || ReviewJson.canAdvance(request.caller(), read, check))
-                    .filter(check -> !onlyApprovable || keys.obstacle(check).isEmpty())
-                    .map(check -> new ReviewJson(request.caller(), read, check, outdated.apply(check), keys))
+                    .filter(access::isVisible)
+                    .filter(check -> !onlyApprovable || access.canAdvance(read, check))
+                    .filter(check ->
+                            !onlyApprovable || service.missingKey(check).isEmpty())
+                    .map(check -> new ReviewJson(
+                            request.caller(), read, check, outdated.apply(check), service.missingKey(check)))
                     .filter(review -> states.contains(review.state()))
                     .filter(review -> !onlyApprovable || review.state().equals("open"))
                     .forEach(review -> review.writeSummary(json));
@@ -250,8 +236,9 @@ public final class ConfigReviewResource implements Resource {
                         request.caller(),
                         read,
                         check,
-                        effects.outdatedIn(request, read).apply(check),
-                        keys)
+                        service.outdatedReviews(ChangeRequests.readOnly(request), read)
+                                .apply(check),
+                        service.missingKey(check))
                 .details();
     }
 }

@@ -1,9 +1,9 @@
 package dev.parley.http.api.review;
 
-import dev.parley.coordination.config.ConfigProposer;
-import dev.parley.coordination.config.edit.ChangeSource;
+import dev.parley.coordination.config.change.ReleaseTerms;
+import dev.parley.coordination.config.intent.Rollback;
 import dev.parley.http.api.config.ReleaseBody;
-import dev.parley.http.api.plan.ConfigRollbackResource;
+import dev.parley.http.api.plan.IntentReader;
 import dev.parley.http.api.rollout.RolloutBody;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.JsonObject;
@@ -17,17 +17,21 @@ import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
-import dev.parley.store.rollout.RolloutPlan;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The body of a request for a review.
  *
- * @param entries empty if the review changes only schemas
+ * @param changes empty if the review is a rollback, or changes only schemas
+ * @param terms empty if the review changes only schemas
  */
 record ReviewBody(
-        Optional<ConfigProposer.Request> entries, List<SchemaEdit> schemas, String comment, ChangeSource source) {
+        List<ConfigChange> changes,
+        Optional<Rollback> rollback,
+        Optional<ReleaseTerms> terms,
+        List<SchemaEdit> schemas,
+        String comment) {
 
     static ReviewBody read(ApiRequest request, Params params, JsonObject body) {
         body.only(List.of(
@@ -48,10 +52,9 @@ record ReviewBody(
                     throw Problem.field(body.pointer(field), field + " requires changes or rollback.");
                 }
             }
-            return new ReviewBody(Optional.empty(), schemas, ReleaseBody.comment(body), ChangeSource.ENTRIES);
+            return new ReviewBody(List.of(), Optional.empty(), Optional.empty(), schemas, ReleaseBody.comment(body));
         }
-        ConfigProposer.Request entries = readEntries(request, params, body);
-        return new ReviewBody(Optional.of(entries), schemas, entries.comment(), ReleaseBody.sourceOf(request, body));
+        return withEntries(request, params, body, schemas);
     }
 
     private static List<SchemaEdit> readSchemas(JsonObject body) {
@@ -91,29 +94,17 @@ record ReviewBody(
                 "The schemas in a review must not exceed " + Limits.VALUE_BYTES_MAX + " bytes in total.");
     }
 
-    private static ConfigProposer.Request readEntries(ApiRequest request, Params params, JsonObject body) {
+    private static ReviewBody withEntries(
+            ApiRequest request, Params params, JsonObject body, List<SchemaEdit> schemas) {
         if (body.has("changes") == body.has("rollback")) {
             throw Problem.field("/changes", "Specify either changes or rollback, but not both.");
         }
+        List<ConfigChange> changes = body.has("changes") ? ReleaseBody.changes(body) : List.of();
+        Optional<Rollback> rollback =
+                body.has("rollback") ? Optional.of(IntentReader.rollback(body.object("rollback"))) : Optional.empty();
         boolean isStaged = body.has("stages") || body.has("stop_when") || body.has("healthy");
-        ReleaseBody release =
-                body.has("changes") ? ReleaseBody.read(request, body) : readRollback(request, params, body);
-        Optional<RolloutPlan> plan = isStaged
-                ? Optional.of(RolloutBody.plan(
-                        body,
-                        () -> RolloutBody.defaultStages(
-                                request, params.timeout(), release.changes(), Optional.empty())))
-                : Optional.empty();
-        return release.proposal(request, params, plan);
-    }
-
-    private static ReleaseBody readRollback(ApiRequest request, Params params, JsonObject body) {
-        List<ConfigChange> reverted =
-                ConfigRollbackResource.rollbackChanges(request, body.object("rollback"), params.timeout());
-        if (reverted.isEmpty()) {
-            throw Problem.field(
-                    "/rollback", "The configuration already matches that revision, so there is nothing to review.");
-        }
-        return ReleaseBody.read(request, body, reverted);
+        ReleaseTerms terms = ReleaseBody.terms(request, params, body)
+                .inStages(isStaged ? Optional.of(RolloutBody.staging(body)) : Optional.empty());
+        return new ReviewBody(changes, rollback, Optional.of(terms), schemas, terms.comment());
     }
 }

@@ -1,13 +1,15 @@
 package dev.parley.http.api.review;
 
 import com.google.common.collect.Iterables;
+import dev.parley.coordination.config.change.TargetList;
+import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.review.ReviewAccess;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.instance.TargetJson;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.rollout.RolloutJson;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Times;
@@ -18,19 +20,16 @@ import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.command.SchemaEdit;
-import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Review;
-import dev.parley.store.view.ReviewNeeds;
 import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollouts;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Writes a review as one caller may see it. */
 public final class ReviewJson {
@@ -50,8 +49,8 @@ public final class ReviewJson {
             OpenRead read,
             ReviewCheck check,
             Optional<Outcome.ReviewOutdated> outdated,
-            ReviewKeys keys) {
-        this.missingKey = keys.obstacle(check);
+            Optional<String> missingKey) {
+        this.missingKey = missingKey;
         this.caller = caller;
         this.read = read;
         this.review = check.review();
@@ -59,39 +58,15 @@ public final class ReviewJson {
         this.outdated = outdated;
     }
 
+    public static ReviewAccess access(Caller caller) {
+        return new ReviewAccess(caller.user(), caller::may);
+    }
+
     static ReviewCheck find(Caller caller, OpenRead read, long id) {
-        return Reviews.find(read.view(), read.revision(), id)
-                .map(review -> new ReviewCheck(read.view(), read.revision(), review))
-                .filter(check -> isVisible(caller, check))
+        return access(caller)
+                .find(read, id)
                 .orElseThrow(
                         () -> Outcomes.problem(new Outcome.ReviewUnknown(id), read.revision(), Outcomes.Asked.NOTHING));
-    }
-
-    /** Whether the caller may know of the review. Only readers of all its paths see the values. */
-    public static boolean isVisible(Caller caller, ReviewCheck check) {
-        return caller.user().equals(check.review().author())
-                || may(caller, Verb.READ, check)
-                || may(caller, Verb.WRITE, check);
-    }
-
-    /** Whether the caller's approval is still missing and would be accepted. A freeze refuses only the last approval. */
-    static boolean canAdvance(Caller caller, OpenRead read, ReviewCheck check) {
-        List<String> approvers = check.approvers();
-        if (approvers.contains(caller.user())
-                || check.approvalRefusal(caller.user()).isPresent()) {
-            return false;
-        }
-        List<String> withCaller =
-                Stream.concat(approvers.stream(), Stream.of(caller.user())).toList();
-        return check.missingApprovals(withCaller) > 0
-                || ProtectionCheck.ofPaths(read.view(), read.revision(), check.paths())
-                        .freezeRefusal()
-                        .or(check::schemaFreezeRefusal)
-                        .isEmpty();
-    }
-
-    private static boolean may(Caller caller, Verb verb, ReviewCheck check) {
-        return ReviewNeeds.toAccess(check.change(), verb, caller::may).stream().allMatch(caller::may);
     }
 
     String state() {
@@ -113,7 +88,7 @@ public final class ReviewJson {
     JsonWriter details() {
         JsonWriter json = new JsonWriter(1 << 10).object();
         writeFields(json, check.paths().size());
-        boolean mayRead = may(caller, Verb.READ, check);
+        boolean mayRead = access(caller).may(Verb.READ, check);
         if (mayRead) {
             writeChanges(json);
         }
@@ -121,7 +96,7 @@ public final class ReviewJson {
         Rollouts.census(read.view(), review.id())
                 .filter(census -> check.change().plan().isPresent())
                 .map(census -> new TargetRules(read.view(), read.revision(), check.paths(), census, List.of()))
-                .ifPresent(rules -> TargetJson.write(json, caller, rules, TargetMarks.NONE));
+                .ifPresent(rules -> TargetJson.write(json, TargetList.of(caller::may, rules, TargetMarks.NONE)));
         return json;
     }
 
@@ -174,7 +149,7 @@ public final class ReviewJson {
     }
 
     private void writeChanges(JsonWriter json) {
-        var redactor = new HistoryRedactor(caller);
+        var redactor = new HistoryRedactor(caller::may);
         json.name("changes").array();
         for (ConfigChange change : check.change().changes()) {
             json.object().name("path").text(change.path().toString());

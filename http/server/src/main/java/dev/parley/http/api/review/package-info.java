@@ -1,4 +1,4 @@
-/** Reviews, which hold a change of the configuration until other users approve it, and the protections that require them. */
+/** The resources for reviews, which hold a change of the configuration until others approve it, and for protections and freezes. */
 @NullMarked
 package dev.parley.http.api.review;
 

@@ -1,19 +1,24 @@
 package dev.parley.http.api.rollout;
 
 import com.google.common.base.Splitter;
-import dev.parley.coordination.config.ConfigProposer;
-import dev.parley.coordination.config.HealthQueries;
+import dev.parley.coordination.config.change.Agreed;
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.Release;
+import dev.parley.coordination.config.change.ReleaseTerms;
+import dev.parley.coordination.config.change.Released;
+import dev.parley.coordination.config.change.TargetList;
+import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.answer.ProtectionAnswers;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
-import dev.parley.http.api.config.ConfigChanges;
-import dev.parley.http.api.config.ConfigChanges.Agreed;
+import dev.parley.http.api.config.ChangeJson;
+import dev.parley.http.api.config.ChangeProblems;
+import dev.parley.http.api.config.ChangeRequests;
 import dev.parley.http.api.config.ConfigPhrases;
 import dev.parley.http.api.config.ConfigResource;
-import dev.parley.http.api.config.DryRun;
-import dev.parley.http.api.config.EmergencyParameter;
 import dev.parley.http.api.config.ReleaseBody;
 import dev.parley.http.api.instance.TargetJson;
 import dev.parley.http.api.read.OpenRead;
@@ -23,8 +28,6 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.api.secret.HistoryRedactor;
-import dev.parley.http.api.secret.UnsealGuard;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
@@ -34,8 +37,7 @@ import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.RolloutCommand.SteerRollout;
@@ -44,8 +46,6 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.rollout.Census;
-import dev.parley.store.rollout.QueryResult;
-import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Said;
@@ -63,12 +63,10 @@ public final class ConfigRolloutResource implements Resource {
     private static final int CLIENTS_DEFAULT = 100;
     private static final String UNTRIED = "untried";
 
-    private final ConfigChanges agreements;
-    private final HealthQueries healthQueries;
+    private final ConfigService service;
 
-    public ConfigRolloutResource(ConfigChanges agreements, HealthQueries healthQueries) {
-        this.agreements = agreements;
-        this.healthQueries = healthQueries;
+    public ConfigRolloutResource(ConfigService service) {
+        this.service = service;
     }
 
     @Override
@@ -96,86 +94,55 @@ public final class ConfigRolloutResource implements Resource {
                         .post("abort roll-out <id>", ctx -> steer(ctx, Wish.ABORT)),
                 Route.replicated("/v1/config-rollouts/<id>", RouteRights.some(AccessKind.CONFIG), AuditClass.CONTROL)
                         .get("read roll-out <id>", this::get),
-                Route.conditional("/v1/config-rollouts", ConfigChanges.RIGHTS, AuditClass.CONTROL)
+                Route.conditional("/v1/config-rollouts", ChangeRequests.RIGHTS, AuditClass.CONTROL)
                         .get("list the roll-outs", this::list)
                         .post("start a roll-out", this::begin));
     }
 
     // -- beginning ------------------------------------------------------------------------------------------------
 
-    private record Begin(ReleaseBody release, RolloutPlan plan, List<String> untried) {}
+    private record Begin(List<ConfigChange> changes, ReleaseTerms terms) {}
 
     private Answer begin(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(List.of(
                 "quorum",
                 "timeout",
-                ConfigChanges.DRY_RUN,
-                ConfigChanges.EFFECT,
-                UnsealGuard.PARAMETER,
-                EmergencyParameter.NAME));
+                ChangeRequests.DRY_RUN,
+                ChangeRequests.EFFECT,
+                ChangeRequests.UNSEAL,
+                ChangeRequests.EMERGENCY));
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Begin begin = JsonObject.read(request, content, body -> {
             body.only(
                     List.of("changes", "stages", "stop_when", "healthy", "comment", "unchanged", "restores", UNTRIED));
-            ReleaseBody release = ReleaseBody.read(request, body);
-            RolloutPlan plan = RolloutBody.plan(
-                    body,
-                    () -> RolloutBody.defaultStages(request, params.timeout(), release.changes(), Optional.empty()));
-            return new Begin(release, plan, body.texts(UNTRIED, Limits.LABELS_MAX));
+            return new Begin(
+                    ReleaseBody.changes(body),
+                    ReleaseBody.terms(request, params, body).inStages(Optional.of(RolloutBody.staging(body))));
         });
-        var change = begin.release().proposal(request, params, Optional.of(begin.plan()));
-        String values = ConfigPhrases.values(change.paths());
+        ChangeContext context = ChangeRequests.context(request, companions, content, params.timeout());
+        Release release = ChangeProblems.orRefuse(request, service.prepare(context, begin.changes(), begin.terms()));
+        String values = ConfigPhrases.values(release.paths());
         request.trail()
-                .describe((params.flag(ConfigChanges.DRY_RUN) ? "preview" : "start") + " a roll-out of " + values);
-        begin.plan()
-                .healthQuery()
-                .ifPresent(query -> requirePassing(healthQueries, request, companions, change, query));
-        if (ConfigChanges.isDryRun(params)) {
-            return new DryRun(agreements, request)
-                    .answer(change, begin.untried(), begin.release().warnings(request));
+                .describe((params.flag(ChangeRequests.DRY_RUN) ? "preview" : "start") + " a roll-out of " + values);
+        if (ChangeRequests.isDryRun(params)) {
+            return ChangeJson.preview(
+                    release,
+                    ChangeProblems.orRefuse(request, service.preview(context, release, ChangeRequests.detail(params))));
         }
-        Agreed agreed = agreements.agree(request, companions, content, change, begin.untried());
+        request.trail().quote(begin.terms().comment());
+        Released released = ChangeProblems.orRefuse(request, service.commit(context, release));
+        Agreed agreed = released.agreed();
         String id = ConfigJson.id(agreed.committed().proposal());
         request.trail().describe("start roll-out " + id + " of " + values);
         try (OpenRead read = newest(request, agreed.committed().revision(), params)) {
             JsonWriter json = changed(request.caller(), read, id, params);
-            begin.release()
-                    .warnings(request)
-                    .writeAfterCommit(json, agreed.committed().revision());
+            ChangeJson.warningsIfAny(json, released.warnings());
             Answer answer = Answer.json(201, json.end())
                     .revision(read.revision())
                     .header("Location", "/v1/config-rollouts/" + id);
             return agreed.replayed() ? answer.header(Outcomes.REPLAY, "true") : answer;
-        }
-    }
-
-    /** A query reveals metrics, so it needs the permission to write even in a dry run. */
-    public static void requirePassing(
-            HealthQueries healthQueries,
-            ApiRequest request,
-            WriteHeaders headers,
-            ConfigProposer.Request change,
-            String query) {
-        change.changes()
-                .forEach(wanted -> request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, wanted.path())));
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), change.timeout()).open(request.replica())) {
-            if (headers.isAnswered(request.caller(), read.view())) {
-                return; // a repeated request gets its first response, whatever the metrics say now
-            }
-        }
-        request.heap().require(HealthQueries.RESPONSE_BYTES_MAX);
-        QueryResult result = healthQueries.evaluate(query);
-        if (result.kind() != QueryResult.Kind.PASSING) {
-            String advice = HealthQueries.comparesWithoutBool(query)
-                    ? "; a comparison needs bool, as in errors < bool 0.01."
-                    : ", which means unhealthy. Start the roll-out when the query returns 1, or correct the query.";
-            throw Problem.of(
-                    ProblemType.HEALTH_QUERY_FAILED,
-                    "/healthy",
-                    "The node tested the health query, but " + result.detail()
-                            + (result.kind() == QueryResult.Kind.FAILING ? advice : "."));
         }
     }
 
@@ -194,8 +161,8 @@ public final class ConfigRolloutResource implements Resource {
         String id = ctx.pathParam("id");
         Params params = request.params(
                 switch (wish) {
-                    case CONTINUE -> List.of("comment", "timeout", EmergencyParameter.NAME, UNTRIED);
-                    case FINISH -> List.of("comment", "timeout", EmergencyParameter.NAME);
+                    case CONTINUE -> List.of("comment", "timeout", ChangeRequests.EMERGENCY, UNTRIED);
+                    case FINISH -> List.of("comment", "timeout", ChangeRequests.EMERGENCY);
                     case PAUSE, ABORT -> List.of("comment", "timeout");
                 });
         RolloutCommand steer = params.has(UNTRIED)
@@ -203,11 +170,10 @@ public final class ConfigRolloutResource implements Resource {
                         parseId(id), untried(request, id, params), ConfigResource.comment(params))
                 : new SteerRollout(parseId(id), wish, ConfigResource.comment(params));
         request.trail().quote(ConfigResource.comment(params));
-        WriteHeaders companions = WriteHeaders.of(request);
-        Result result = request.replica()
-                .submit(
-                        companions.submission(EmergencyParameter.apply(request, steer), request, Bytes.EMPTY),
-                        params.timeout());
+        ChangeContext context =
+                ChangeRequests.context(request, WriteHeaders.of(request), Bytes.EMPTY, params.timeout());
+        Result result =
+                ChangeProblems.orRefuse(request, service.submit(context, steer)).result();
         if (result instanceof Result.Decided(Outcome.Denied denied, long at)) {
             try (OpenRead read = newest(request, at, params)) {
                 find(
@@ -245,7 +211,9 @@ public final class ConfigRolloutResource implements Resource {
                             read.view(), find(request.caller(), read, id).id())
                     .orElseThrow(() ->
                             Problem.parameter(UNTRIED, "The roll-out began before the upgrade, and has no targets."));
-            TargetJson.requireKnown(request.caller(), census, names, why -> Problem.parameter(UNTRIED, why));
+            TargetList.unknownAmong(request.caller()::may, census, names).ifPresent(why -> {
+                throw Problem.parameter(UNTRIED, why);
+            });
         }
         return names;
     }
@@ -315,7 +283,7 @@ public final class ConfigRolloutResource implements Resource {
         JsonWriter json = new JsonWriter(1 << 10);
         json.object();
         summary(json, caller, read, rollout);
-        RolloutJson.changes(json, read.view(), new HistoryRedactor(caller), rollout);
+        RolloutJson.changes(json, read.view(), new HistoryRedactor(caller::may), rollout);
         writeTargets(json, caller, read, rollout);
         json.name("reports").array();
         long[] count = {0};

@@ -1,7 +1,7 @@
 package dev.parley.http.api.rollout;
 
+import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.http.api.answer.ConfigJson;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.Durations;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;

@@ -2,6 +2,7 @@ package dev.parley.http.api.secret;
 
 import com.google.common.base.Ascii;
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.caller.Caller;

@@ -1,7 +1,7 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.http.api.read.ReadableFilter;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;

@@ -1,5 +1,6 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.WatchedRange;
@@ -12,7 +13,6 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.api.secret.HistoryRedactor;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Numbers;
@@ -145,7 +145,7 @@ public final class WatchResource implements Resource {
                             new WatchCursor(watch, from.map(From::revision).orElse(read.revision() + 1)),
                             events,
                             seen.replica() == request.replica(),
-                            needsRedaction ? Optional.of(new HistoryRedactor(request.caller())) : Optional.empty())
+                            needsRedaction ? Optional.of(new HistoryRedactor(request.caller()::may)) : Optional.empty())
                     .filteredBy(readable);
             Optional<WatchSnapshot> snapshot = initial && from.isEmpty()
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))

@@ -255,7 +255,7 @@ class ConfigReleaseResourceTest {
         var changes = Stream.of("db/host", "db", "db: x", "db/port")
                 .map(name -> new ConfigCommand.ConfigChange(Key.of(name), Optional.empty()))
                 .toList();
-        assertEquals(path, ConfigChanges.rejectedPath(changes, reason));
+        assertEquals(path, ChangeProblems.rejectedPath(changes, reason));
     }
 
     @Test
@@ -275,5 +275,18 @@ class ConfigReleaseResourceTest {
         assertEquals("running", server.get(rollout).json().get("state").asString());
         assertEquals(200, server.post("/v1/config-rollbacks", rollback).status());
         assertEquals("aborted", server.get(rollout).json().get("state").asString());
+    }
+
+    @Test
+    void aPlanRefusesAValueThatNoEntryCanHold() {
+        String set = "{\"set\":{\"path\":\"huge\",\"value\":\"%s\"}}";
+        assertEquals(
+                413,
+                server.post("/v1/config-plans", set.formatted("x".repeat(1_100_000)))
+                        .status());
+        assertEquals(
+                200,
+                server.post("/v1/config-plans", set.formatted("x".repeat(900_000)))
+                        .status());
     }
 }

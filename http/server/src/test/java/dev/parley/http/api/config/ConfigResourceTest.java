@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.FixedView;
 import dev.parley.http.server.FixedReplica;
-import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.ShortTimeout;
 import dev.parley.http.server.SseClient;

@@ -3,8 +3,8 @@ package dev.parley.http.api.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.FixedView;
 import dev.parley.http.server.FixedReplica;
-import dev.parley.http.server.FixedView;
 import dev.parley.store.replica.Replica;
 import java.time.Duration;
 import java.util.ArrayDeque;

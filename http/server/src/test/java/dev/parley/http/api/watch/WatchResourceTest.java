@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.FixedView;
 import dev.parley.http.api.maintenance.Checkpoints;
 import dev.parley.http.message.RequestLimits;
 import dev.parley.http.server.FixedReplica;
-import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.MeteredReplica;
 import dev.parley.http.server.SseClient;

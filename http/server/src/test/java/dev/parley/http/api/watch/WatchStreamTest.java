@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.FixedView;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.message.HeapShare;
 import dev.parley.http.server.FixedReplica;
-import dev.parley.http.server.FixedView;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;

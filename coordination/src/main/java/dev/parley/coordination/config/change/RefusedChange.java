@@ -1,0 +1,47 @@
+package dev.parley.coordination.config.change;
+
+import dev.parley.coordination.config.read.StateSnapshot;
+import dev.parley.store.command.Outcome;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Carries a refusal from the rule that finds it to {@link ChangeResult#of}. It has no stack trace, because it is an answer and no fault. */
+public final class RefusedChange extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final transient ChangeRefusal refusal;
+
+    public RefusedChange(ChangeRefusal refusal) {
+        super(null, null, false, false);
+        this.refusal = refusal;
+    }
+
+    public static RefusedChange of(Flaw flaw, String detail) {
+        return new RefusedChange(new ChangeRefusal.Invalid(flaw, Optional.empty(), detail));
+    }
+
+    public static RefusedChange of(Flaw flaw, String field, String detail) {
+        return new RefusedChange(new ChangeRefusal.Invalid(flaw, Optional.of(field), detail));
+    }
+
+    public static RefusedChange field(String pointer, String detail) {
+        return of(Flaw.BAD_FIELD, pointer, detail);
+    }
+
+    public static RefusedChange foreseen(Outcome.Refused why, StateSnapshot read) {
+        return new RefusedChange(new ChangeRefusal.Foreseen(why, read.revision(), Optional.empty()));
+    }
+
+    static RefusedChange foundIn(StateSnapshot read, ChangeRefusal refusal) {
+        return new RefusedChange(new ChangeRefusal.FoundAt(refusal, read.revision()));
+    }
+
+    public ChangeRefusal refusal() {
+        return refusal;
+    }
+
+    /** As {@link ChangeRefusal.Explained}. */
+    public RefusedChange explained(UnaryOperator<String> wording) {
+        return new RefusedChange(new ChangeRefusal.Explained(refusal, wording));
+    }
+}

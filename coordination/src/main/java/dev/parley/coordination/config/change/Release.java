@@ -1,0 +1,22 @@
+package dev.parley.coordination.config.change;
+
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.edit.ChangeSource;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Key;
+import java.util.List;
+
+/**
+ * Changes that fit into one proposal, with everything that is needed to check and to commit them. {@link ReleaseTerms#release} makes one.
+ *
+ * @param untried the names of the targets that the requester accepts without a canary
+ */
+public record Release(ConfigProposer.Request request, ChangeSource source, List<String> untried) {
+    public List<ConfigChange> changes() {
+        return request.changes();
+    }
+
+    public List<Key> paths() {
+        return request.paths();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.parley.coordination.config.intent;
+
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.ProposedLayers;
+import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.StateSnapshot;
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
+import dev.parley.store.data.Version;
+import dev.parley.store.view.ConfigEntry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The snapshot from which one request computes its changes, and what the caller may do with it.
+ *
+ * @param resealed the sealed texts that this request has made
+ */
+record Planning(ChangeContext context, StateSnapshot read, Map<SecretCopies.Copy, String> resealed) {
+    Planning(ChangeContext context, StateSnapshot read) {
+        this(context, read, new HashMap<>());
+    }
+
+    boolean mayRead(Key path) {
+        return context.mayRead(path);
+    }
+
+    static Need toRead(String prefix) {
+        return Need.of(Verb.READ, AccessKind.CONFIG, range(prefix));
+    }
+
+    static KeyRange range(String prefix) {
+        return KeyRange.prefix(Bytes.utf8(prefix));
+    }
+
+    ProposedLayers storedLayers() {
+        return new ProposedLayers(read, context, List.of(), () -> false);
+    }
+
+    /**
+     * Reads a layer whatever the caller's permissions are, and charges it to the request's memory.
+     *
+     * @throws UnrepresentableConfig if the layer is too large to be read
+     */
+    ConfigLayer layer(String prefix) {
+        ConfigLayer layer = storedLayers().stored(prefix);
+        context.reserve(ProposedLayers.heapToMerge(List.of(layer)));
+        return layer;
+    }
+
+    Optional<Bytes> current(Key path) {
+        return valueAt(read, path);
+    }
+
+    static Optional<Bytes> valueAt(StateSnapshot snapshot, Key path) {
+        return snapshot.get(Keyspace.CONFIG, path)
+                .map(live -> ConfigEntry.of(live).json());
+    }
+
+    boolean isEmpty(String prefix) {
+        List<Key> first = new ArrayList<>(1);
+        read.scan(Keyspace.CONFIG, range(prefix), false, (path, live) -> !first.add(path));
+        return first.isEmpty();
+    }
+
+    /**
+     * The change that gives a path the value that it has in an earlier snapshot.
+     *
+     * @throws RefusedChange if that value is withheld from the caller, because restoring it would reveal it
+     */
+    ConfigChange restoration(StateSnapshot past, Key path, HistoryRedactor redactor) {
+        Optional<Version.Live> then = past.get(Keyspace.CONFIG, path);
+        if (then.filter(live -> !redactor.redact(read.view(), path, live).equals(live))
+                .isPresent()) {
+            LayerPath.split(path)
+                    .map(LayerPath::layer)
+                    .map(HistoryRedactor::toOpen)
+                    .ifPresent(context::require);
+        }
+        return new ConfigChange(path, then.map(live -> ConfigEntry.of(live).json()));
+    }
+
+    /** The changes that alter a value, with that value as it is now. */
+    List<IntentPlan.EntryChange> differences(List<ConfigChange> changes) {
+        var budget = new ValueBudget();
+        List<IntentPlan.EntryChange> entries = new ArrayList<>();
+        for (ConfigChange change : changes) {
+            Optional<Bytes> current = current(change.path());
+            if (!current.equals(change.json())) {
+                entries.add(
+                        new IntentPlan.EntryChange(change.path(), budget.show(current), budget.show(change.json())));
+            }
+        }
+        return entries;
+    }
+}

@@ -1,0 +1,5 @@
+/** Checks reviews before they are opened or approved, and finds out whether their effect has changed. */
+@NullMarked
+package dev.parley.coordination.config.review;
+
+import org.jspecify.annotations.NullMarked;

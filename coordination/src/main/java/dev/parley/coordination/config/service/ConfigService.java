@@ -1,0 +1,172 @@
+package dev.parley.coordination.config.service;
+
+import dev.parley.coordination.config.ConfigChecker;
+import dev.parley.coordination.config.ConfigProposer;
+import dev.parley.coordination.config.HealthQueries;
+import dev.parley.coordination.config.change.ApplicationGate;
+import dev.parley.coordination.config.change.ChangeCensus;
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.ChangeResult;
+import dev.parley.coordination.config.change.ConfigChanges;
+import dev.parley.coordination.config.change.DryRun;
+import dev.parley.coordination.config.change.Release;
+import dev.parley.coordination.config.change.ReleaseTerms;
+import dev.parley.coordination.config.change.Released;
+import dev.parley.coordination.config.change.SchemaChanges;
+import dev.parley.coordination.config.change.Submitted;
+import dev.parley.coordination.config.fleet.InstanceDirectory;
+import dev.parley.coordination.config.intent.ApplyFiles;
+import dev.parley.coordination.config.intent.Intent;
+import dev.parley.coordination.config.intent.IntentPlan;
+import dev.parley.coordination.config.intent.Planner;
+import dev.parley.coordination.config.intent.ReviewPlan;
+import dev.parley.coordination.config.intent.Rollback;
+import dev.parley.coordination.config.intent.RollbackRun;
+import dev.parley.coordination.config.intent.RolledBack;
+import dev.parley.coordination.config.intent.SecretCopies;
+import dev.parley.coordination.config.queue.ChangeQueue;
+import dev.parley.coordination.config.read.StateSnapshot;
+import dev.parley.coordination.config.review.ReviewEffects;
+import dev.parley.coordination.config.review.ReviewKeys;
+import dev.parley.coordination.config.review.ReviewRequest;
+import dev.parley.coordination.config.review.ReviewSubmissions;
+import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.store.command.Command;
+import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.Outcome;
+import dev.parley.store.command.ReviewedChange;
+import dev.parley.store.config.ReviewCheck;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Plans intents and commits every change of the configuration. An API parses its request, calls these methods with a
+ * {@link ChangeContext}, and renders the result. The methods block, for about the context's timeout at most. Thread-safe.
+ */
+public final class ConfigService {
+    private final ConfigChanges changes;
+    private final Planner planner;
+    private final ReviewEffects effects;
+    private final ReviewKeys reviewKeys;
+
+    /**
+     * @param nonces cryptographically strong
+     * @param nanos a monotonic clock
+     */
+    public ConfigService(
+            ConfigProposer proposer,
+            ConfigChecker checker,
+            ChangeQueue queue,
+            InstanceDirectory directory,
+            HealthQueries healthQueries,
+            SealingKeys keys,
+            RandomGenerator nonces,
+            LongSupplier nanos) {
+        this.changes = new ConfigChanges(
+                proposer,
+                queue,
+                new ApplicationGate(checker, nanos),
+                new ChangeCensus(directory, keys),
+                healthQueries,
+                nanos);
+        this.planner = new Planner(changes, new SecretCopies(keys, nonces));
+        this.effects = new ReviewEffects(directory, nanos);
+        this.reviewKeys = new ReviewKeys(keys);
+    }
+
+    /** Works out the release for an intent, and says what it would do. */
+    public ChangeResult<IntentPlan> plan(ChangeContext context, Intent intent, ReleaseTerms terms, boolean withValues) {
+        return ChangeResult.of(() -> planner.plan(context, intent, terms, withValues));
+    }
+
+    /** Lists the differences between files and their layers, even if applying the files would be refused. */
+    public ChangeResult<Planner.Comparison> compare(ChangeContext context, ApplyFiles files) {
+        return ChangeResult.of(() -> planner.compare(context, files));
+    }
+
+    /** Makes a release of the changes, to be previewed, committed or reviewed. This checks only its limits and its stages. */
+    public ChangeResult<Release> prepare(ChangeContext context, List<ConfigChange> entries, ReleaseTerms terms) {
+        return ChangeResult.of(() -> terms.release(context, entries));
+    }
+
+    public ChangeResult<DryRun.Preview> preview(ChangeContext context, Release release, DryRun.Detail detail) {
+        return ChangeResult.of(() -> new DryRun(changes, context).preview(release, detail));
+    }
+
+    /** Checks a release and has the members vote on it. A release with stages begins a roll-out. */
+    public ChangeResult<Released> commit(ChangeContext context, Release release) {
+        return ChangeResult.of(() -> changes.commit(context, release));
+    }
+
+    public ChangeResult<RolledBack> rollBack(
+            ChangeContext context, Rollback rollback, ReleaseTerms terms, boolean abortsRollouts) {
+        return new RollbackRun(changes, context, rollback, terms).run(abortsRollouts);
+    }
+
+    /** Lets an API refuse a change of a schema before it reads the request's body. */
+    public ChangeResult<Key> authorizeSchema(ChangeContext context, Key prefix) {
+        return ChangeResult.of(() -> {
+            SchemaChanges.requirePermission(context, prefix);
+            return prefix;
+        });
+    }
+
+    /** @param force attaches the schema even if existing values violate it */
+    public ChangeResult<Submitted> putSchema(
+            ChangeContext context, Key prefix, Bytes schema, Precondition precondition, boolean force) {
+        return ChangeResult.of(() -> new SchemaChanges(changes).put(context, prefix, schema, precondition, force));
+    }
+
+    /** Submits a command whose rules are all in the state machine, such as a freeze, a step of a roll-out or the deletion of a schema. */
+    public ChangeResult<Submitted> submit(ChangeContext context, Command command) {
+        return ChangeResult.of(() -> context.submit(context.withEmergency(command)));
+    }
+
+    /** As {@link #prepare}, for a rollback that is to be reviewed. */
+    public ChangeResult<Release> prepareReview(ChangeContext context, Rollback rollback, ReleaseTerms terms) {
+        return ChangeResult.of(() -> RollbackRun.forReview(context, rollback, terms));
+    }
+
+    public ChangeResult<ReviewSubmissions.Opened> openReview(ChangeContext context, ReviewRequest review) {
+        return ChangeResult.of(() -> reviews(context).open(review));
+    }
+
+    public ChangeResult<ReviewPlan> planReview(ChangeContext context, long id, boolean withValues) {
+        return ChangeResult.of(() -> planner.planReview(context, id, withValues));
+    }
+
+    /** The change of a review as it is now, if the requester may write all of it. */
+    public ChangeResult<ReviewedChange> toApprove(ChangeContext context, long id) {
+        return ChangeResult.of(() -> reviews(context).toApprove(id));
+    }
+
+    /**
+     * Approves a review, and has the members vote if that approval was the last one.
+     *
+     * @param change from {@link #toApprove}
+     */
+    public ChangeResult<ReviewSubmissions.Approval> approve(ChangeContext context, long id, ReviewedChange change) {
+        return ChangeResult.of(() -> reviews(context).approve(id, change));
+    }
+
+    /** As {@link ReviewEffects#outdatedIn}. */
+    public Function<ReviewCheck, Optional<Outcome.ReviewOutdated>> outdatedReviews(
+            ChangeContext context, StateSnapshot read) {
+        return effects.outdatedIn(context, read);
+    }
+
+    /** As {@link ReviewKeys#obstacle}. */
+    public Optional<String> missingKey(ReviewCheck review) {
+        return reviewKeys.obstacle(review);
+    }
+
+    private ReviewSubmissions reviews(ChangeContext context) {
+        return new ReviewSubmissions(changes, effects, reviewKeys, context);
+    }
+}
