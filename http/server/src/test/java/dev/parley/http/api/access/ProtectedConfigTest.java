@@ -66,8 +66,8 @@ final class ProtectedConfigTest {
 
     /** The subjects whose data is separate from the configuration. ProtectionTest verifies that for their commands. */
     private static final String OTHER_SUBJECTS =
-            "/(internal|v3[a-z]*|v1/(access|bulk|channels|chat|compact|elections|groups|hooks|kv|leader|leases|ledgers"
-                    + "|locks|members|processes|quotas|restore|scrub|semaphores|singletons|txn))([/:].*)?";
+            "/(internal|v3[a-z]*|v1/(access|backup|bulk|channels|chat|compact|elections|groups|hooks|kv|leader|leases"
+                    + "|ledgers|locks|members|processes|quotas|restore|scrub|semaphores|singletons|txn))([/:].*)?";
 
     private final EnforcedServer server = new EnforcedServer();
     private final String root = server.root();
