@@ -575,6 +575,7 @@ schemas:
     path: The entry to revert; specify either path or prefix
     prefix: The prefix to revert; specify either path or prefix
     revision: The revision to revert to
+    literal: Accept a prefix that is both a folder and the start of other names, or whose final * matches nothing
     abort_rollouts: In /v1/config-rollbacks, first abort the roll-outs that lie wholly within the path or prefix
   PlanRequest:
     changes: Plan exactly these entries. A request names one kind of change, which is this one or one of the next ten.
@@ -584,7 +585,7 @@ schemas:
     apply: Plan to make layers match parsed files
     promote: Plan to copy values from one profile to another
     undo: Plan to revert one release
-    rollback: Plan to revert a path or prefix; only path, prefix and revision are allowed
+    rollback: Plan to revert a path or prefix; only path, prefix, revision and literal are allowed
     rename: Plan to move all entries of an application
     remove: Plan to delete all entries of an application
     review: Plan the approval of the review with this id
@@ -639,6 +640,7 @@ schemas:
   Undo:
     revision: The revision of the release
     prefix: Revert only the paths with this prefix
+    literal: Accept a prefix that is both a folder and the start of other names
   Rename:
     application: The current name
     to: The new name
@@ -1149,11 +1151,12 @@ schemas:
     count: The number of items that the digest covers
     digest: A checksum of the live data, in hexadecimal
   Restore:
-    prefix: The prefix of the keys to revert; empty for all keys
+    prefix: The prefix of the keys to revert; empty for all keys, with all=true
     revision: The revision to revert to
   Restored:
     restored: The number of keys whose value was restored
     deleted: The number of keys that were deleted
+    skipped: The number of keys that were not restored because their lease has ended
     first_revision: The first revision that the restore wrote
     last_revision: The last revision that the restore wrote
   Compacted:

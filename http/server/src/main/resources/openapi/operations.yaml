@@ -35,7 +35,7 @@ keys:
   POST /v1/bulk:
     {id: loadKeys, does: Load many keys, needs: "Each line needs `write key` on its key.", query: [timeout], body: {application/x-ndjson: text}, example: '{"put":{"key":"b","value":"1"}}', 200: {application/x-ndjson: text}}
   GET /v1/export:
-    {id: exportKeys, does: Export a range in the format of a bulk load, ask: "/v1/export?prefix=gr", query: [range, base64, revision, read], 200: {application/x-ndjson: text}}
+    {id: exportKeys, does: Export a range in the format of a bulk load, ask: "/v1/export?prefix=gr", query: [range, base64, include_leased, revision, read], answer headers: [Parley-Left-Out], 200: {application/x-ndjson: text}}
   GET /v1/watch:
     {id: watchKeys, does: Watch a range, ask: "/v1/watch?prefix=gr&from=1", query: [key, range, from, initial, prev, keys_only, filter, base64, wait, read], answer headers: [Parley-Log], 200: KeyChanges}
   GET /v1/watch/ws:
@@ -395,7 +395,7 @@ maintenance:
   POST /v1/backup/chat/changes:
     {id: readBackupChat, does: Read the changes of chat rooms that a continuous backup lacks, body: {application/octet-stream: bytes}, 200: {"*/*": bytes}}
   POST /v1/restore:
-    {id: restorePrefix, does: Revert a prefix to an earlier revision, needs: "The restore needs `write key` on the whole prefix.", query: [timeout], body: Restore, example: {prefix: app/, revision: 1}, 200: Restored}
+    {id: restorePrefix, does: Revert a prefix to an earlier revision, needs: "The restore needs `write key` on the whole prefix.", query: [all, timeout], body: Restore, example: {prefix: app/, revision: 1}, 200: Restored}
   POST /v1/compact:
     {id: compactHistory, does: Delete the history before a revision, query: [timeout], body: AtRevision, example: {revision: 2}, 200: Compacted}
 

@@ -27,7 +27,7 @@ lists:
 parameters:
   acks: [text, "How many nodes must have the message on disk: local, one-peer (default) or majority"]
   after: [text, "Continue after this point: the field next of the previous page, or a position"]
-  all: [boolean, "For members, include those that are down; for chat rooms, include empty ones; for a delete, confirm that it covers all keys"]
+  all: [boolean, "For members, include those that are down; for chat rooms, include empty ones; for a delete or a restore, confirm that it covers all keys"]
   applied: [text, "How many members must have applied the change: none (default), majority or all"]
   as: [text, "The format of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
   base64: [boolean, "Encode all values in Base64"]
@@ -51,6 +51,7 @@ parameters:
   follow: [boolean, "If false, send only the recent lines, followed by an end event"]
   force: [boolean, "Attach the schema even if existing values violate it"]
   from: [integer, "The revision or sequence number to start from"]
+  include_leased: [boolean, "Include the keys that have a lease; once they are loaded, they no longer expire"]
   initial: [boolean, "Send the current state first"]
   key: [text, "Select only this key"]
   keys_only: [boolean, "Omit the values"]
@@ -130,6 +131,7 @@ answer headers:
   Parley-Count: [integer, The number of entries]
   Parley-Create-Revision: [integer, The revision that created the object]
   (Parley-Deleted): [integer, "1 if the object was deleted, 0 if it did not exist"]
+  (Parley-Left-Out): [integer, "The number of keys that the export omits because they have a lease"]
   (Parley-Lease): [text, The lease that the key is attached to]
   Parley-Revision: [integer, The revision that the response reflects]
   Parley-Root: [text, The root hash of the ledger's Merkle tree]
@@ -254,7 +256,7 @@ schemas:
   CredentialEntry: {kind: text, name: text, (mod_revision): integer, keys: [text], (problem): text}
   SecretSummary: {stored: integer, unopenable: integer, keys: [text], missing_keys: [text]}
   Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince, (restores): integer}
-  Rollback: {(path): text, (prefix): text, revision: integer, (comment): text, (unchanged): UnchangedSince, (abort_rollouts): boolean}
+  Rollback: {(path): text, (prefix): text, revision: integer, (literal): boolean, (comment): text, (unchanged): UnchangedSince, (abort_rollouts): boolean}
   PlanRequest: {(changes): [ConfigChange], (unchanged): UnchangedSince, (restores): integer, (set): EntryToSet, (edit): EntriesToEdit, (assign): ValuesToAssign, (apply): FilesToApply, (promote): Promotion, (undo): Undo, (rollback): Rollback, (rename): Rename, (remove): Removal, (review): text, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (untried): [text]}
   EntriesToEdit: {changes: [ConfigChange]}
   ValuesToAssign: {values: [ValueToAssign]}
@@ -266,7 +268,7 @@ schemas:
   ComparedValue: {type: text, path: text, (from): json, (to): json, (file): text}
   EntryToSet: {path: text, value: json, (if_revision): integer}
   Promotion: {application: text, from: text, to: text, (names): [text], (all): boolean}
-  Undo: {revision: integer, (prefix): text}
+  Undo: {revision: integer, (prefix): text, (literal): boolean}
   Rename: {application: text, to: text, (keep): boolean}
   Removal: {application: text}
   ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (layers): [ComparedLayer], (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (targets): TargetList, (stages): [Stage], (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], (checked): WarningCheck, warnings: [ChangeWarning]}
@@ -382,7 +384,7 @@ schemas:
   ConsistencyProof: {from: integer, to: integer, count_from: integer, count_to: integer, path: [text], root_from: text, root_to: text}
   Digest: {revision: integer, (count): integer, digest: text}
   Restore: {prefix: text, revision: integer}
-  Restored: {restored: integer, deleted: integer, first_revision: integer, last_revision: integer, (split): integer}
+  Restored: {restored: integer, deleted: integer, (skipped): integer, first_revision: integer, last_revision: integer, (split): integer}
   Compacted: {compacted_revision: integer}
   AtRevision: {revision: integer}
   UsersDeleted: {revision: integer, consequences: [text], (warnings): [text]}

@@ -3,13 +3,21 @@ import { fetchRaw } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
 import { download } from '../../lib/files.js';
 import { count, number } from '../../lib/format.js';
-import { ask, field, toast } from '../../lib/parts.js';
+import { ask, field, tell, toast } from '../../lib/parts.js';
 import { decodeText } from '../../lib/text.js';
 
 const LINES_PER_REQUEST = 2000;
 
-export function exportKeys(prefix) {
-  return download('/v1/export', { prefix }, `${prefix || 'keys'}.ndjson`);
+export async function exportKeys(prefix) {
+  const save = (params) => download('/v1/export', { prefix, ...params }, `${prefix || 'keys'}.ndjson`);
+  // The browser may download the file by itself, and then the page sees neither a refusal nor the headers.
+  const probe = await fetchRaw('/v1/export', { params: { prefix }, mayTakeLong: true });
+  await probe.body.cancel();
+  await save({});
+  const leftOut = Number(probe.headers.get('Parley-Left-Out'));
+  if (leftOut) {
+    toast(`Left out ${count(leftOut, 'key')} with a lease, which an import would make permanent.`, 'good', ['Export all', () => save({ include_leased: true }).catch(tell)]);
+  }
 }
 
 /** Writes each line of a bulk load. @param told gets the number done. @throws Error with the first refusal */

@@ -39,18 +39,24 @@ export function folderView(prefix, { signal, go, reload, back }) {
     if (!done) return;
     go({ folder: null });
     reload();
-    toast(`Deleted ${prefix}`, 'good', ['Undo', () => write('POST', '/v1/restore', { body: { prefix, revision }, params: { timeout: '60s' } }).then(reload, tell)]);
+    toast(`Deleted ${prefix}`, 'good', ['Undo', act(() => restore(revision))]);
+  }
+
+  async function restore(revision) {
+    const { skipped } = await write('POST', '/v1/restore', { body: { prefix, revision }, params: { timeout: '60s' } });
+    if (skipped) toast(`Skipped ${count(skipped, 'key')} whose lease has ended.`);
+    reload();
   }
 
   async function move(verb) {
     const name = h('input', { value: prefix, required: true, spellcheck: 'false' });
     const done = await ask({
       title: `${verb} ${prefix}`, action: verb,
-      body: [h('p.soft', verb === 'Copy' ? 'Every key with this prefix is copied.' : 'Every key with this prefix is renamed.'), field('New prefix', name)],
+      body: [h('p.soft', verb === 'Copy' ? 'Every key with this prefix is copied, except those with a lease.' : 'Every key with this prefix is renamed.'), field('New prefix', name)],
       act: () => moveAll(prefix, name.value, verb === 'Rename'),
     });
     if (!done) return;
-    toast(`${verb === 'Copy' ? 'Copied' : 'Renamed'} ${count(done.keys, 'key')} ${done.whole ? 'in one revision' : 'one by one'}`);
+    toast(`${verb === 'Copy' ? 'Copied' : 'Renamed'} ${count(done.keys, 'key')} ${done.whole ? 'in one revision' : 'one by one'}${done.leftOut ? `, and left out ${count(done.leftOut, 'key')} with a lease` : ''}`);
     go({ folder: name.value });
     reload();
   }
@@ -65,20 +71,24 @@ export function folderView(prefix, { signal, go, reload, back }) {
 /**
  * Copies every key of a prefix below another one, where no key may be. What fits is one transaction, which is refused when a key changes
  * meanwhile; more is written key by key, after a question.
- * @returns { keys, whole }
+ * A copy leaves out the keys with a lease, because their copies would never expire.
+ * @returns { keys, whole, leftOut }
  */
 async function moveAll(from, to, renames) {
   if (to.startsWith(from) || from.startsWith(to)) throw new Error('The old and the new prefix overlap. Choose a different prefix.');
   if ((await get('/v1/kv', { prefix: to, count_only: true })).count) throw new Error(`Keys with the prefix ${to} already exist. Nothing was changed.`);
   const items = [];
+  let leftOut = 0;
   for (let after = null, more = true; more;) {
     const page = await get('/v1/kv', { prefix: from, base64: true, limit: 1000, after });
-    items.push(...page.items);
+    const wanted = page.items.filter((item) => renames || !item.lease);
+    items.push(...wanted);
+    leftOut += page.items.length - wanted.length;
     ({ next: after, more } = page);
     if (items.length > 100_000) throw new Error('The prefix has more than 100,000 keys. Export and import them instead.');
   }
-  if (!items.length) throw new Error(`No key has the prefix ${from}.`);
-  const put = (item) => ({ put: { key: to + item.key.slice(from.length), value_base64: item.value_base64, content_type: item.content_type, ...(renames && item.lease && { lease: item.lease }) } });
+  if (!items.length) throw new Error(`No key ${leftOut ? 'without a lease ' : ''}has the prefix ${from}.`);
+  const put = (item) => ({ put: { key: to + item.key.slice(from.length), value_base64: item.value_base64, content_type: item.content_type, ...(item.lease && { lease: item.lease }) } });
   const remove = (item) => ({ delete: { key: item.key } });
   if (items.length * (renames ? 2 : 1) <= OPERATIONS_MAX) {
     const compare = items.flatMap((item) => [
@@ -86,7 +96,7 @@ async function moveAll(from, to, renames) {
       { key: to + item.key.slice(from.length), target: 'version', op: '=', version: 0 },
     ]);
     await transact(compare, [...items.map(put), ...(renames ? items.map(remove) : [])]);
-    return { keys: items.length, whole: true };
+    return { keys: items.length, whole: true, leftOut };
   }
   const sure = await confirm({
     title: 'Write the keys one by one?', action: 'Continue',
@@ -95,5 +105,5 @@ async function moveAll(from, to, renames) {
   if (!sure) throw new Error('Nothing was changed.');
   await bulk(items.map(put));
   if (renames) await bulk(items.map(remove));
-  return { keys: items.length, whole: false };
+  return { keys: items.length, whole: false, leftOut };
 }

@@ -296,12 +296,16 @@ final class ConsoleBrowserTest {
     void aSubtreeIsCopiedDeletedAndBroughtBack() {
         others("PUT", "/v1/kv/tree/a", "<img src=x onerror=alert(1)>");
         others("PUT", "/v1/kv/tree/b/%3Cb%3Ec", "2");
+        others("PUT", "/v1/kv/tree/leased?ttl=1h", "3");
         visit("keys?folder=tree/");
-        assertThat(page.getByText("2 keys with this prefix")).isVisible();
+        assertThat(page.getByText("3 keys with this prefix")).isVisible();
+        page.waitForDownload(() -> button("Export").click());
+        assertThat(page.getByText("Left out 1 key with a lease, which")).isVisible();
         button("Copy…").click();
         page.getByLabel("New prefix").fill("wood/");
         button("Copy").click();
-        assertThat(page.getByText("Copied 2 keys in one revision")).isVisible();
+        assertThat(page.getByText("Copied 2 keys in one revision, and left out 1 key with a lease"))
+                .isVisible();
         assertThat(page.getByText("2 keys with this prefix")).isVisible();
         button("Delete…").click();
         button("Delete 2 keys").click();

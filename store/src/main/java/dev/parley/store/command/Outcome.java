@@ -293,8 +293,17 @@ public sealed interface Outcome {
     /**
      * @param revision of the restore; when nothing differed, the store revision
      * @param next where the rest of the range begins, when there may be more to restore
+     * @param skipped keys that differ, but were left alone because the lease that they had has ended
      */
-    record Restored(long revision, long restored, long deleted, Optional<Bytes> next) implements Done {}
+    record Restored(
+            long revision,
+            long restored,
+            long deleted,
+            Optional<Bytes> next,
+
+            @Tagged(tag = 1, level = EntryCodec.LEVEL_OF_SAFE_DEFAULTS)
+            long skipped)
+            implements Done {}
 
     /** @param hash of the entry's content */
     record EntryAppended(String ledger, long sequence, long stamp, Bytes hash, long revision) implements Done {}

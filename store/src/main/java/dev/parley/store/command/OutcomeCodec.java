@@ -9,6 +9,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.data.RecordTail;
 import dev.parley.store.data.Version;
 import java.util.List;
 import java.util.Optional;
@@ -108,6 +109,7 @@ public final class OutcomeCodec {
                         .i64(restored.deleted());
                 out.flag(restored.next().isPresent());
                 restored.next().ifPresent(out::longBytes);
+                RecordTail.write(out, restored);
             }
             default -> RECORDS.write(out, (Record) outcome);
         }
@@ -122,7 +124,7 @@ public final class OutcomeCodec {
             case REPLAYED -> new Outcome.Replayed(in.i64(), readFirst(in));
             case FENCED -> new Outcome.Fenced(new Submission.Fence(in.text(), in.text(), in.i64()));
             case ENTRY_APPENDED -> new Outcome.EntryAppended(in.text(), in.i64(), in.i64(), in.shortBytes(), in.i64());
-            case RESTORED -> new Outcome.Restored(in.i64(), in.i64(), in.i64(), readNext(in));
+            case RESTORED -> RecordTail.read(in, new Outcome.Restored(in.i64(), in.i64(), in.i64(), readNext(in), 0));
             default -> {
                 if (RECORDS.isKind(kind)) {
                     yield (Outcome) RECORDS.read(kind, in);

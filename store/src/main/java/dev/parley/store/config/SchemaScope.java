@@ -95,6 +95,11 @@ public final class SchemaScope {
                         || (i == covered.length - 1 && segments.get(i).startsWith(covered[i])));
     }
 
+    /** Whether the prefix ends with a star that is only a part of a segment, and so stands for itself. */
+    public boolean endsWithLiteralStar() {
+        return prefix.endsWith("*") && !segments.getLast().equals("*");
+    }
+
     public boolean matchesLiterally(Key path) {
         return path.toString().startsWith(prefix);
     }

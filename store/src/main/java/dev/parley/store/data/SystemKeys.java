@@ -218,7 +218,7 @@ public final class SystemKeys {
     private static final Bytes HANDED_OVER = Bytes.utf8("handed-over/");
     private static final Bytes LEDGER = Bytes.utf8("ledger/");
     private static final Bytes LEDGER_KEY = Bytes.utf8("ledger-key/");
-    private static final Bytes LEASED = Bytes.utf8("leased/");
+    public static final Bytes LEASED = Bytes.utf8("leased/");
     private static final Bytes LOCK = Bytes.utf8("lock/");
     private static final Bytes CLAIM = Bytes.utf8("claim/");
     private static final Bytes CANDIDATE = Bytes.utf8("candidate/");

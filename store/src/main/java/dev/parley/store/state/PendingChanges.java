@@ -110,6 +110,11 @@ final class PendingChanges {
         return known;
     }
 
+    /** Saves the lookup of {@link #before} for a key that the command has already met in a scan. */
+    void found(Key key, Numbers numbers) {
+        before.putIfAbsent(key, numbers);
+    }
+
     /** The key with the pending changes. */
     Numbers numbers(Key key) {
         Version changed = after.get(key);

@@ -5,6 +5,7 @@ import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Limits;
@@ -113,6 +114,16 @@ public final class Leases {
         List<Key> keys = new ArrayList<>();
         view.cells(SystemKeys.leased(id), (name, content) -> keys.add(SystemKeys.keyOfLeased(name)));
         return keys;
+    }
+
+    /** Counts the keys in the range that have a lease now. Other keys are not read. */
+    public static long countKeys(MapView view, KeyRange range) {
+        long[] count = {0};
+        view.cells(SystemKeys.LEASED, (name, content) -> {
+            count[0] += range.contains(SystemKeys.keyOfLeased(name)) ? 1 : 0;
+            return true;
+        });
+        return count[0];
     }
 
     /** The first key of a lease that sorts at or after a position. */

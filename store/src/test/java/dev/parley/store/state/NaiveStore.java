@@ -33,6 +33,7 @@ final class NaiveStore {
     long revision;
     long epoch;
     long compacted;
+    boolean restoresLeases;
     /** The keys as they were at each revision. */
     final TreeMap<Long, TreeMap<Key, Live>> history = new TreeMap<>();
 
@@ -95,18 +96,29 @@ final class NaiveStore {
         List<Key> gone = keys.keySet().stream()
                 .filter(key -> restore.range().contains(key) && !then.containsKey(key))
                 .toList();
-        List<Key> changed = then.keySet().stream()
-                .filter(key -> restore.range().contains(key))
-                .filter(key -> !keys.containsKey(key)
-                        || !keys.get(key).value().equals(then.get(key).value())
-                        || !keys.get(key).contentType().equals(then.get(key).contentType()))
-                .toList();
+        List<Key> changed = new ArrayList<>();
+        long skipped = 0;
+        for (Key key : then.keySet().stream().filter(restore.range()::contains).toList()) {
+            Live wanted = then.get(key);
+            boolean differs = !keys.containsKey(key)
+                    || !keys.get(key).value().equals(wanted.value())
+                    || !keys.get(key).contentType().equals(wanted.contentType());
+            if (restoresLeases && wanted.lease() != 0 && !leases.containsKey(wanted.lease())) {
+                skipped += differs ? 1 : 0;
+            } else if (differs || (restoresLeases && keys.get(key).lease() != wanted.lease())) {
+                changed.add(key);
+            }
+        }
         if (!gone.isEmpty() || !changed.isEmpty()) {
             revision++;
         }
         gone.forEach(keys::remove);
-        changed.forEach(key -> put(key, then.get(key).value(), then.get(key).contentType(), 0));
-        return new Outcome.Restored(revision, changed.size(), gone.size(), Optional.empty());
+        changed.forEach(key -> put(
+                key,
+                then.get(key).value(),
+                then.get(key).contentType(),
+                restoresLeases ? then.get(key).lease() : 0));
+        return new Outcome.Restored(revision, changed.size(), gone.size(), Optional.empty(), skipped);
     }
 
     private Outcome run(Command command) {

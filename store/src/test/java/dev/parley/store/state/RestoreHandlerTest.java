@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.command.Command;
+import dev.parley.store.command.EtcdGrantLease;
+import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.Bytes;
@@ -56,7 +58,7 @@ final class RestoreHandlerTest {
         script.run(StateScript.put("other", "new"));
         long before = script.revision();
 
-        assertEquals(new Outcome.Restored(before + 1, 2, 1, Optional.empty()), restore(PREFIX, then));
+        assertEquals(new Outcome.Restored(before + 1, 2, 1, Optional.empty(), 0), restore(PREFIX, then));
         assertEquals("old", script.valueOf("p/changed"));
         assertEquals("old", script.valueOf("p/deleted"));
         assertEquals("(missing)", script.valueOf("p/added"));
@@ -70,23 +72,92 @@ final class RestoreHandlerTest {
         long then = script.revision();
         script.run(StateScript.put("p/k", "other"));
         script.run(StateScript.put("p/k", "v"));
-        assertEquals(new Outcome.Restored(3, 0, 0, Optional.empty()), restore(PREFIX, then));
+        assertEquals(new Outcome.Restored(3, 0, 0, Optional.empty(), 0), restore(PREFIX, then));
         assertEquals(3, script.revision());
     }
 
+    private long grant() {
+        return ((Outcome.LeaseGranted) script.run(new LeaseCommand.GrantLease(Duration.ofMinutes(1)))).lease();
+    }
+
+    private void put(String key, String value, long lease) {
+        script.run(StateScript.put(key, value, new Command.LeaseChoice.Existing(lease)));
+    }
+
+    private long leaseOf(String key) {
+        return script.map
+                .liveAt(Keyspace.KV, Key.of(key), Long.MAX_VALUE)
+                .orElseThrow()
+                .lease();
+    }
+
     @Test
-    void whatIsBroughtBackIsInNoLease() {
-        script.run(new LeaseCommand.GrantLease(Duration.ofMinutes(1)));
-        script.run(StateScript.put("p/k", "old", new Command.LeaseChoice.Existing(1)));
+    void atLevel25WhatIsBroughtBackIsInNoLease() {
+        script.run(new LeaderCommand.RaiseFormatLevel(script.leadUpgraded(), 25));
+        long ended = grant();
+        long alive = grant();
+        put("p/ended", "old", ended);
+        put("p/alive", "old", alive);
+        script.run(StateScript.put("p/leased-since", "old"));
         long then = script.revision();
-        script.run(new LeaseCommand.RevokeLease(1));
-        restore(PREFIX, then);
-        assertEquals(
-                LeaseId.NONE,
-                script.map
-                        .liveAt(Keyspace.KV, Key.of("p/k"), Long.MAX_VALUE)
-                        .orElseThrow()
-                        .lease());
+        script.run(new LeaseCommand.RevokeLease(ended));
+        script.run(StateScript.delete("p/alive"));
+        put("p/leased-since", "old", alive);
+
+        assertEquals(new Outcome.Restored(script.revision() + 1, 2, 0, Optional.empty(), 0), restore(PREFIX, then));
+        assertEquals(LeaseId.NONE, leaseOf("p/ended"));
+        assertEquals(LeaseId.NONE, leaseOf("p/alive"));
+        assertEquals(alive, leaseOf("p/leased-since"));
+    }
+
+    @Test
+    void aKeyGetsItsLivingLeaseBackAndEndsWithIt() {
+        script.leadAtNewestLevel();
+        long lease = grant();
+        put("p/deleted", "old", lease);
+        put("p/made-permanent", "old", lease);
+        script.run(StateScript.put("p/leased-since", "old"));
+        long then = script.revision();
+        script.run(StateScript.delete("p/deleted"));
+        script.run(StateScript.put("p/made-permanent", "old"));
+        put("p/leased-since", "old", lease);
+
+        assertEquals(new Outcome.Restored(script.revision() + 1, 3, 0, Optional.empty(), 0), restore(PREFIX, then));
+        assertEquals(3, keysWith("old"));
+        script.run(new LeaseCommand.RevokeLease(lease));
+        assertEquals(1, keysWith("old"));
+        assertEquals("old", script.valueOf("p/leased-since"));
+    }
+
+    @Test
+    void aKeyWhoseLeaseHasEndedIsLeftAloneAndCounted() {
+        script.leadAtNewestLevel();
+        long ended = grant();
+        List.of("p/gone", "p/moved", "p/registered-again").forEach(key -> put(key, "old", ended));
+        long then = script.revision();
+        script.run(new LeaseCommand.RevokeLease(ended));
+        long successor = grant();
+        put("p/moved", "new", successor);
+        put("p/registered-again", "old", successor);
+
+        assertEquals(new Outcome.Restored(script.revision(), 0, 0, Optional.empty(), 2), restore(PREFIX, then));
+        assertEquals("(missing)", script.valueOf("p/gone"));
+        assertEquals("new", script.valueOf("p/moved"));
+        assertEquals(successor, leaseOf("p/registered-again"));
+    }
+
+    @Test
+    void aLaterLeaseWithTheSameIdDoesNotInheritKeys() {
+        script.leadAtNewestLevel();
+        var grant = new EtcdGrantLease(77, Duration.ofMinutes(1));
+        script.run(grant);
+        put("p/k", "old", 77);
+        long then = script.revision();
+        script.run(new LeaseCommand.RevokeLease(77));
+        assertInstanceOf(Outcome.LeaseGranted.class, script.run(grant));
+
+        assertEquals(1, restore(PREFIX, then).skipped());
+        assertEquals("(missing)", script.valueOf("p/k"));
     }
 
     @Test
@@ -183,9 +254,9 @@ final class RestoreHandlerTest {
         long newest = script.revision();
 
         Bytes next = Bytes.utf8("p/" + (1_000 + compared - 1) + "\0");
-        assertEquals(new Outcome.Restored(newest, 0, 0, Optional.of(next)), restore(PREFIX, newest));
+        assertEquals(new Outcome.Restored(newest, 0, 0, Optional.of(next), 0), restore(PREFIX, newest));
         assertEquals(
-                new Outcome.Restored(newest, 0, 0, Optional.empty()),
+                new Outcome.Restored(newest, 0, 0, Optional.empty(), 0),
                 restore(new KeyRange(next, PREFIX.end()), newest));
     }
 }

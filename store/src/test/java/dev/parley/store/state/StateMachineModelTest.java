@@ -74,6 +74,7 @@ final class StateMachineModelTest {
             commands = new RandomCommands(random.split());
             // Entries of every level are replayed, so some seeds stay at the first one.
             model.epoch = seed % 4 == 0 ? script.lead() : script.leadAtNewestLevel();
+            model.restoresLeases = seed % 4 != 0;
             model.history.put(0L, new TreeMap<>());
         }
 

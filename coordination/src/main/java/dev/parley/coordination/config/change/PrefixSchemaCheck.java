@@ -12,10 +12,12 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Texts;
+import dev.parley.store.data.TypedPrefix;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollouts;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -44,18 +46,34 @@ public record PrefixSchemaCheck(ConfigChecker checker) {
     }
 
     /**
-     * Refuses a schema that existing values violate.
+     * Refuses a schema that existing values violate, or whose prefix ends with a star that was meant as a wildcard.
      *
      * @param replaced the entries that change together with the schema, whose present values therefore do not count
      */
     public void requireSatisfied(
             StateSnapshot read, ChangeContext context, Key prefix, Bytes schema, Set<Key> replaced) {
-        Map<Key, String> violating = violations(read, context, new SchemaScope(prefix), schema, replaced);
+        var scope = new SchemaScope(prefix);
+        if (scope.endsWithLiteralStar() && !matchesAny(read, scope, replaced)) {
+            String detail = "The prefix " + new TypedPrefix(prefix.toString()).unmatchedStar()
+                    + ". Only a whole segment * stands for any segment.";
+            throw RefusedChange.foundIn(
+                    read, new ChangeRefusal.Invalid(Flaw.BAD_PARAMETER, Optional.of("prefix"), detail));
+        }
+        Map<Key, String> violating = violations(read, context, scope, schema, replaced);
         if (!violating.isEmpty()) {
             violating.keySet().removeIf(path -> !context.may(Need.of(Verb.READ, AccessKind.CONFIG, path)));
             throw RefusedChange.foundIn(
                     read, new ChangeRefusal.SchemaViolated(List.copyOf(violating.keySet()), describe(violating)));
         }
+    }
+
+    private static boolean matchesAny(StateSnapshot read, SchemaScope scope, Set<Key> replaced) {
+        boolean[] isMatched = {replaced.stream().anyMatch(path -> scope.matches(path.toString()))};
+        read.scan(Keyspace.CONFIG, scope.writtenRange(), false, (path, live) -> {
+            isMatched[0] |= scope.matches(path.toString());
+            return !isMatched[0];
+        });
+        return isMatched[0];
     }
 
     /** The first broken rule of each entry whose stable value, or whose value in a roll-out, violates the schema. */

@@ -2,6 +2,7 @@ package dev.parley.coordination.config.intent;
 
 import dev.parley.coordination.config.change.ChangeContext;
 import dev.parley.coordination.config.change.ProposedLayers;
+import dev.parley.coordination.config.change.RefusedChange;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.coordination.config.read.StateSnapshot;
@@ -14,9 +15,11 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LayerPath;
+import dev.parley.store.data.TypedPrefix;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigEntry;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +75,24 @@ record Planning(ChangeContext context, StateSnapshot read, Map<SecretCopies.Copy
         List<Key> first = new ArrayList<>(1);
         read.scan(Keyspace.CONFIG, range(prefix), false, (path, live) -> !first.add(path));
         return first.isEmpty();
+    }
+
+    /**
+     * Refuses to revert a prefix that {@linkplain TypedPrefix#slip selects other paths than were meant}.
+     *
+     * @param field where the request has the prefix
+     * @param paths those that the request selects, all of which the caller may read
+     */
+    void requireMeant(TypedPrefix prefix, String field, Collection<String> paths) {
+        List<String> names = new ArrayList<>(paths);
+        if (context.may(toRead(prefix.folder())) && !isEmpty(prefix.folder())) {
+            names.add(prefix.folder());
+        }
+        prefix.slip(names).ifPresent(slip -> {
+            throw RefusedChange.field(
+                    field,
+                    "The prefix " + slip + ". To take it as typed, add \"literal\":true, or --literal to a command.");
+        });
     }
 
     /**

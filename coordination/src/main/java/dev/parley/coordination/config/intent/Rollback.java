@@ -12,15 +12,22 @@ import dev.parley.store.command.ConfigScope;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LayerPath;
+import dev.parley.store.data.MapView;
+import dev.parley.store.data.TypedPrefix;
 import dev.parley.store.view.ConfigEntry;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Gives a path or a prefix the values of an earlier revision. */
-public record Rollback(ConfigScope target, long revision) implements Intent {
+/**
+ * Gives a path or a prefix the values of an earlier revision.
+ *
+ * @param isLiteral whether to accept a target that looks like a {@linkplain TypedPrefix slip}
+ */
+public record Rollback(ConfigScope target, long revision, boolean isLiteral) implements Intent {
     /** The path or the prefix. */
     public String scope() {
         return target.text().utf8();
@@ -37,8 +44,38 @@ public record Rollback(ConfigScope target, long revision) implements Intent {
         }
     }
 
+    /** Whether {@link #requireMeant} can refuse the target, so that a snapshot is worth its cost. */
+    boolean isDoubtful() {
+        var typed = new TypedPrefix(scope());
+        return !isLiteral && (target.isPrefix() ? typed.isDoubtful() : typed.endsWithStar());
+    }
+
+    /**
+     * Refuses a target that selects other paths than were meant, now or at the revision. A caller who may not read them is not told.
+     *
+     * @param pointer to the rollback in its request
+     */
+    void requireMeant(Planning planning, String pointer) {
+        if (!isDoubtful() || !planning.context().may(Need.of(Verb.READ, AccessKind.CONFIG, range()))) {
+            return;
+        }
+        var typed = new TypedPrefix(scope());
+        Set<String> names = new HashSet<>();
+        MapView.Visitor collect = (path, live) -> {
+            names.add(typed.upToNextSlash(path.toString()));
+            return true;
+        };
+        planning.read().scan(Keyspace.CONFIG, range(), false, collect);
+        PastConfig.at(planning.read(), "/revision", revision, past -> {
+            past.scan(Keyspace.CONFIG, range(), false, collect);
+            return names;
+        });
+        planning.requireMeant(typed, pointer + (target.isPrefix() ? "/prefix" : "/path"), names);
+    }
+
     Draft draft(Planning planning) {
         planning.context().require(Need.of(Verb.READ, AccessKind.CONFIG, range()));
+        requireMeant(planning, "/rollback");
         List<ConfigChange> changes = changes(planning);
         return new Draft(
                 changes,

@@ -42,7 +42,9 @@ public final class RollbackRun {
         context.require(Need.of(Verb.READ, AccessKind.CONFIG, rollback.range()));
         List<ConfigChange> reverted;
         try (StateSnapshot read = context.readNewest()) {
-            reverted = rollback.changes(new Planning(context, read));
+            var planning = new Planning(context, read);
+            rollback.requireMeant(planning, "/rollback");
+            reverted = rollback.changes(planning);
         }
         if (reverted.isEmpty()) {
             throw RefusedChange.field(
@@ -54,6 +56,7 @@ public final class RollbackRun {
     public ChangeResult<RolledBack> run(boolean abortsRollouts) {
         ChangeResult<RolledBack> result = ChangeResult.of(() -> {
             rollback.requirePermission(context);
+            requireMeant();
             if (abortsRollouts) {
                 aborts.abortWithin(rollback, terms.comment());
             }
@@ -63,6 +66,17 @@ public final class RollbackRun {
                         && !aborts.done().isEmpty()
                 ? new ChangeResult.Refused<>(new ChangeRefusal.AfterAborts(refusal, aborts.done()))
                 : result;
+    }
+
+    /** A repeated request gets its first answer, whatever its prefix matches by now. */
+    private void requireMeant() {
+        if (rollback.isDoubtful()) {
+            try (StateSnapshot read = context.readNewest()) {
+                if (!context.isRepeated(read)) {
+                    rollback.requireMeant(new Planning(context, read), "");
+                }
+            }
+        }
     }
 
     private RolledBack revert() {

@@ -15,6 +15,7 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.TypedPrefix;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
@@ -25,11 +26,20 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reverts the readable entries of one release below a prefix, and keeps all later changes. */
-public record Undo(long revision, String prefix) implements Intent {
+/**
+ * Reverts the readable entries of one release below a prefix, and keeps all later changes.
+ *
+ * @param isLiteral whether to accept a prefix that looks like a {@linkplain TypedPrefix slip}
+ */
+public record Undo(long revision, String prefix, boolean isLiteral) implements Intent {
 
     Draft draft(Planning planning) {
         List<Key> paths = releasedPaths(planning);
+        var typed = new TypedPrefix(prefix);
+        if (typed.isDoubtful() && !isLiteral) {
+            planning.requireMeant(
+                    typed, "/undo/prefix", paths.stream().map(Key::toString).toList());
+        }
         var redactor = planning.context().redactor();
         var list = new ChangeList("Undoing revision " + revision);
         PastConfig.at(

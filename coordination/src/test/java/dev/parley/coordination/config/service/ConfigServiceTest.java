@@ -74,7 +74,7 @@ class ConfigServiceTest {
     }
 
     private static Rollback rollback(long revision) {
-        return new Rollback(ConfigScope.prefix(Bytes.utf8(LAYER)), revision);
+        return new Rollback(ConfigScope.prefix(Bytes.utf8(LAYER)), revision, false);
     }
 
     private enum Way {
@@ -210,11 +210,11 @@ class ConfigServiceTest {
         long undone = node.set(POOL, "20");
         assertEquals(
                 change(POOL, "10"),
-                done(plan(new Undo(undone, ""))).release().orElseThrow().changes());
+                done(plan(new Undo(undone, "", false))).release().orElseThrow().changes());
         node.set(POOL, "30");
         assertEquals(
                 Key.of(POOL),
-                refused(ChangeRefusal.ChangedAgain.class, plan(new Undo(undone, "")))
+                refused(ChangeRefusal.ChangedAgain.class, plan(new Undo(undone, "", false)))
                         .path());
     }
 

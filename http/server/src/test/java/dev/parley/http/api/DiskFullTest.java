@@ -40,7 +40,7 @@ class DiskFullTest {
         assertFull(server.put("/v1/kv/a", "2"));
         assertFull(server.post("/v1/txn", "{\"success\":[" + PUT + "]}"));
         assertFull(server.post("/v1/leases", "{\"ttl\":\"60s\"}"));
-        assertFull(server.post("/v1/restore", "{\"prefix\":\"\",\"revision\":1}"));
+        assertFull(server.post("/v1/restore?all=true", "{\"prefix\":\"\",\"revision\":1}"));
         HttpReply bulk = server.post("/v1/bulk", PUT);
         assertTrue(bulk.body().contains("disk-full"), bulk::toString);
         assertEquals(3, server.revision());

@@ -22,6 +22,7 @@ record AppStep(String description, String url, Optional<JsonNode> body, Optional
     /** @param schema empty to remove the schema */
     static AppStep ofSchema(String prefix, Optional<JsonNode> schema) {
         String description = (schema.isPresent() ? "attach a schema to " : "remove the schema of ") + prefix;
-        return new AppStep(description, PrefixSchemas.url(prefix), schema, Optional.of(prefix));
+        String url = schema.isPresent() ? PrefixSchemas.urlOfCopy(prefix) : PrefixSchemas.url(prefix);
+        return new AppStep(description, url, schema, Optional.of(prefix));
     }
 }

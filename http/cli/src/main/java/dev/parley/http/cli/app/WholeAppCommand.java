@@ -155,9 +155,11 @@ abstract class WholeAppCommand extends PlannedCommand {
     final void publishWith(ChangePlan plan, List<AppStep> steps) {
         ObjectNode release = plan.release();
         steps.stream().filter(this::isReviewed).forEach(step -> {
+            String prefix = step.schemaPrefix().orElseThrow();
             ObjectNode edit = release.withArrayProperty("schemas")
                     .addObject()
-                    .put("prefix", step.schemaPrefix().orElseThrow());
+                    .put("prefix", prefix)
+                    .put("force", PrefixSchemas.copyNeedsForce(prefix));
             step.body().ifPresentOrElse(schema -> edit.set("schema", schema), () -> edit.put("delete", true));
         });
         publish(plan, release);

@@ -1,5 +1,7 @@
 package dev.parley.http.cli.backup;
 
+import dev.parley.http.cli.kv.LeasedKeys;
+import dev.parley.http.cli.shared.client.NothingFound;
 import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -59,6 +61,9 @@ public final class ExtractCommand extends PrintingCommand {
             paramLabel = "<revision>",
             description = "Extract only the entries that were written or deleted after this revision.")
     long changedAfter;
+
+    @Mixin
+    LeasedKeys leased = new LeasedKeys();
 
     @Mixin
     RecoveryPointOptions moment = new RecoveryPointOptions();
@@ -121,8 +126,9 @@ public final class ExtractCommand extends PrintingCommand {
             terminal.printDocument(writer.writeValueAsString(tree));
         } else {
             long lines = extract.writeKeys(
-                    chunk -> terminal.printDocument(new String(chunk, StandardCharsets.UTF_8)), warnings);
-            requireFound(lines > 0, "keys", extract);
+                    chunk -> terminal.printDocument(new String(chunk, StandardCharsets.UTF_8)), leased, warnings);
+            requireFound(lines + leased.leftOut() > 0, "keys", extract);
+            leased.report(terminal, form);
         }
         return revision;
     }
@@ -156,6 +162,9 @@ public final class ExtractCommand extends PrintingCommand {
 
     /** An empty result usually means a mistyped prefix, or a moment after the delete. */
     private void requireFound(boolean isFound, String what, StateExtract extract) {
+        if (!isFound) {
+            NothingFound.refuseFinalStar(prefix);
+        }
         if (!isFound && changedAfter == 0 && !extract.prefix().isEmpty()) {
             throw new CommandFailure(
                     ExitCode.FAILED,

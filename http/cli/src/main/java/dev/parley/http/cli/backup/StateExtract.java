@@ -2,6 +2,7 @@ package dev.parley.http.cli.backup;
 
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.api.kv.BulkLine;
+import dev.parley.http.cli.kv.LeasedKeys;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Bytes;
@@ -31,10 +32,9 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
     private static final int CHUNK_BYTES = 64 << 10;
 
     /** Returns the number of lines. */
-    long writeKeys(Consumer<byte[]> out, Consumer<String> warnings) {
+    long writeKeys(Consumer<byte[]> out, LeasedKeys leased, Consumer<String> warnings) {
         var json = new JsonWriter(CHUNK_BYTES);
         var lines = new AtomicLong();
-        var leased = new AtomicLong();
         Runnable endLine = () -> {
             lines.incrementAndGet();
             if (json.size() >= CHUNK_BYTES) {
@@ -43,9 +43,10 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
             }
         };
         forEachWritten(Keyspace.KV, (key, version) -> {
-            BulkLine.write(json, key, version, false);
-            leased.addAndGet(version.lease() == LeaseId.NONE ? 0 : 1);
-            endLine.run();
+            if (leased.admit(version.lease() != LeaseId.NONE)) {
+                BulkLine.write(json, key, version, false);
+                endLine.run();
+            }
         });
         forEachDeleted(Keyspace.KV, warnings, key -> {
             BulkLine.writeDelete(json, key);
@@ -53,9 +54,6 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
         });
         if (json.size() > 0) {
             out.accept(json.toBytes());
-        }
-        if (leased.get() > 0) {
-            warnings.accept(leased + " of the keys had a lease, but will not expire once they are loaded");
         }
         return lines.get();
     }

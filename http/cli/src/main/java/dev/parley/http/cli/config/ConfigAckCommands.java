@@ -3,6 +3,7 @@ package dev.parley.http.cli.config;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ConfigNames;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.message.Percent;
@@ -33,6 +34,7 @@ final class ConfigAckCommands {
 
         @Override
         public void run() {
+            ConfigNames.refuseUnmatchedStar(this, prefix);
             String path = "/v1/config-acks?limit=1000&prefix=" + Percent.encode(prefix)
                     + (client.isEmpty() ? "" : "&client=" + Percent.encode(client));
             Listing acks = Listing.table(List::line, "client", "prefix", "path", "revision", "status", "at", "reason");

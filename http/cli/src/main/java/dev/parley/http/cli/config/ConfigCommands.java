@@ -9,6 +9,7 @@ import dev.parley.http.cli.config.release.PromoteCommand;
 import dev.parley.http.cli.config.release.RollbackCommand;
 import dev.parley.http.cli.config.release.UndoCommand;
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.request.ConfigNames;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
@@ -88,6 +89,7 @@ public final class ConfigCommands {
         @Override
         public void run() {
             requireCount("--count", count);
+            ConfigNames.refuseUnmatchedStar(this, prefix);
             String target = "/v1/config-watch?prefix=" + Percent.encode(prefix) + seenBy.query();
             try {
                 watch(target);

@@ -5,6 +5,7 @@ import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.LiteralOption;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NodeWarnings;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -46,6 +47,9 @@ public final class ConfigDeleteCommand extends AskingCommand {
     ChangeOptions change = new ChangeOptions();
 
     @Mixin
+    LiteralOption literal = new LiteralOption();
+
+    @Mixin
     Confirmation confirmation = new Confirmation();
 
     @Parameters(paramLabel = "<path>", description = "The path of the entry, or with --prefix, a prefix.")
@@ -73,6 +77,7 @@ public final class ConfigDeleteCommand extends AskingCommand {
         confirm(release);
         long deleted = change.strict().isGiven() ? deleteAsPlanned(release) : deleteUnconditionally();
         if (deleted == 0) {
+            literal.checkUnmatched(path);
             mentionEntriesBelow(path.endsWith("/") ? path : path + "/");
         }
         return deleted;
@@ -174,6 +179,9 @@ public final class ConfigDeleteCommand extends AskingCommand {
             throw new CommandFailure(ExitCode.USAGE, "the prefix must not be empty");
         }
         NodeAnswer present = read(path);
+        if (isPrefix) {
+            literal.check(path, typed -> Optional.of(present.json().propertyNames()));
+        }
         ObjectNode release = Endpoint.JSON.createObjectNode();
         ArrayNode changes = release.putArray("changes");
         present.json()

@@ -6,6 +6,7 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.ProfileOption;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ConfigNames;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.message.Percent;
@@ -55,7 +56,11 @@ public final class ConfigDiffCommand extends AskingCommand {
 
     @Override
     public void run() {
-        print(differences(), Listing.lines(JsonNode::toString, "type", "path", "from", "to"));
+        JsonNode differences = differences();
+        if (differences.isEmpty()) {
+            ConfigNames.refuseUnmatchedStar(this, prefix);
+        }
+        print(differences, Listing.lines(JsonNode::toString, "type", "path", "from", "to"));
     }
 
     private JsonNode differences() {
@@ -85,6 +90,7 @@ public final class ConfigDiffCommand extends AskingCommand {
     }
 
     private NodeAnswer read(String side, String query) {
+        ConfigNames.refuseUnmatchedStar(this, side);
         return application.isEmpty()
                 ? get("/v1/config?relative=true&prefix=" + Percent.encode(side) + query)
                 : ProfileOption.read(this, application, side, "flat", query);

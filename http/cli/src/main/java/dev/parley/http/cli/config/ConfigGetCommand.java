@@ -7,6 +7,7 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NothingFound;
 import dev.parley.http.cli.shared.client.ProfileOption;
+import dev.parley.http.cli.shared.request.ConfigNames;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.message.Percent;
@@ -176,6 +177,7 @@ public final class ConfigGetCommand extends AskingCommand {
     }
 
     private NodeAnswer readPrefix(String as, String prefix) {
+        ConfigNames.refuseUnmatchedStar(this, prefix);
         return get("/v1/config?as=" + Percent.encode(as) + "&prefix=" + Percent.encode(prefix)
                 + (relative ? "&relative=true" : "") + query());
     }

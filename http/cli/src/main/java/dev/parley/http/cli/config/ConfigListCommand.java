@@ -5,6 +5,7 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NothingFound;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ConfigNames;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,7 @@ final class ConfigListCommand extends AskingCommand {
 
     @Override
     public void run() {
+        ConfigNames.refuseUnmatchedStar(this, prefix);
         NodeAnswer answer = ReadableListing.get(endpoint, terminal, form, "/v1/config?as=flat", prefix, "");
         if (form.isJson()) {
             terminal.out().println(answer.text());

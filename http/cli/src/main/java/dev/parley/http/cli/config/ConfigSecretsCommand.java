@@ -6,6 +6,7 @@ import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ConfigNames;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -102,6 +103,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
 
     /** The node's listing, with a state for each entry and credential. */
     private JsonNode secrets() {
+        ConfigNames.refuseUnmatchedStar(this, prefix);
         String target = "/v1/config-secrets?prefix=" + Percent.encode(prefix);
         // After resealing only a part of the secrets, the user could remove a key that is still needed.
         NodeAnswer answer = reseals ? get(target) : ReadableListing.request(form, target, this::get);

@@ -81,7 +81,7 @@ public final class ConfigSetCommand extends AskingCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "<json>",
-            description = "The new value. Default: read it from standard input.")
+            description = "The new value, or - for standard input. Default: standard input.")
     String json = "";
 
     @Override
@@ -152,9 +152,8 @@ public final class ConfigSetCommand extends AskingCommand {
     }
 
     private byte[] value() {
-        boolean hasArgument = hasArgument(1);
         if (isSecret) {
-            if (hasArgument) {
+            if (!valueArgument(1, json).isStandardInput()) {
                 throw usageError("with --secret, pass the value on standard input, because other users can see"
                         + " the arguments of a command");
             }

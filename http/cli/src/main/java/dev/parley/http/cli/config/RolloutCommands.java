@@ -125,7 +125,7 @@ final class RolloutCommands {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "<json>",
-                description = "The new value, as JSON. Default: read the value from standard input.")
+                description = "The new value as JSON, or - for standard input. Default: standard input.")
         String json = "";
 
         @Override
@@ -182,12 +182,16 @@ final class RolloutCommands {
             name = "show",
             description = "Shows a roll-out, its targets, and the status of each instance that has read the new value.")
     static final class Show extends AskingCommand {
+        /** A node lists no more, and has no further pages. */
+        private static final int REPORTS_MAX = 1000;
+
         @Parameters(paramLabel = "<id>", description = "The id of the roll-out.")
         String id = "";
 
         @Override
         public void run() {
-            NodeAnswer answer = askAbout(this, id, () -> get(URL + "/" + Percent.encodeName(id) + "?limit=1000"));
+            NodeAnswer answer =
+                    askAbout(this, id, () -> get(URL + "/" + Percent.encodeName(id) + "?limit=" + REPORTS_MAX));
             JsonNode rollout = answer.json();
             List<String> lines = new ArrayList<>(List.of(line(rollout, true)));
             JsonNode state = rollout.path("state");
@@ -208,6 +212,9 @@ final class RolloutCommands {
             }
             lines.addAll(advice(rollout));
             print(answer, lines);
+            if (rollout.path("reports").size() == REPORTS_MAX) {
+                note("only the first " + REPORTS_MAX + " instances are listed; parley config instances lists all");
+            }
         }
     }
 

@@ -49,7 +49,7 @@ public final class SchemaCommands {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "<schema>",
-                description = "The JSON Schema. Default: read it from standard input.")
+                description = "The JSON Schema, or - for standard input. Default: standard input.")
         String schema = "";
 
         @Mixin

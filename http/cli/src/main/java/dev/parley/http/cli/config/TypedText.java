@@ -2,11 +2,10 @@ package dev.parley.http.cli.config;
 
 import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.DoubtfulValue;
+import dev.parley.http.cli.shared.client.ValueArgument;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 
 /** Reads a value from standard input or from a redirected file, however an editor or a shell has saved it. */
 final class TypedText {
@@ -14,9 +13,14 @@ final class TypedText {
 
     /** The value of a command with {@code --string}, which is the positional argument or else standard input. */
     static byte[] asJson(AskingCommand command, int position, String argument) {
-        Optional<String> given = command.argument(position, argument);
-        String text = given.orElseGet(() -> decode(command.content(position, argument)));
-        DoubtfulValue.warning(given, text.isEmpty()).ifPresent(command::warn);
+        byte[] content = command.content(position, argument);
+        if (!command.valueArgument(position, argument).isStandardInput()) {
+            return EntryChange.quoted(argument);
+        }
+        String text = decode(content);
+        if (text.isEmpty()) {
+            throw ValueArgument.emptyInput(); // echo "$UNSET" leaves only a line end
+        }
         return EntryChange.quoted(text);
     }
 

@@ -2,11 +2,13 @@ package dev.parley.http.cli.kv;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.NothingFound;
 import dev.parley.http.cli.shared.request.PagedListing;
 import dev.parley.http.message.Percent;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -20,8 +22,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 @Command(
         name = "export",
-        description = "Exports a consistent snapshot of keys as JSON lines for parley kv load. Leases are not"
-                + " exported. The export is complete only if the exit code is 0.")
+        description = "Exports a consistent snapshot of keys as JSON lines for parley kv load. Keys with a lease are"
+                + " left out and counted. The export is complete only if the exit code is 0.")
 public final class KeyExportCommand extends AskingCommand {
     /** JSON needs six bytes for a control character, so a longer text might not fit into a line of a bulk load. */
     private static final int TEXT_CHARS_MAX = 1_000_000;
@@ -31,6 +33,9 @@ public final class KeyExportCommand extends AskingCommand {
             paramLabel = "<revision>",
             description = "Export the keys as of this revision. Default: the current revision.")
     long revision;
+
+    @Mixin
+    LeasedKeys leased = new LeasedKeys();
 
     @Parameters(
             arity = "0..1",
@@ -43,10 +48,18 @@ public final class KeyExportCommand extends AskingCommand {
         String query = (prefix.isEmpty() ? "" : "&prefix=" + Percent.encode(prefix))
                 + (revision == 0 ? "" : "&revision=" + revision);
         PagedListing.read(this, "/v1/kv?limit=1000" + query, items -> {
+            if (items.isEmpty()) {
+                NothingFound.refuseFinalStar(prefix);
+            }
             var lines = new StringBuilder();
-            items.forEach(item -> lines.append(line(item)).append('\n'));
+            for (JsonNode item : items) {
+                if (leased.admit(item.has("lease"))) {
+                    lines.append(line(item)).append('\n');
+                }
+            }
             terminal.printDocument(lines.toString());
         });
+        leased.report(terminal, form);
     }
 
     private static ObjectNode line(JsonNode item) {

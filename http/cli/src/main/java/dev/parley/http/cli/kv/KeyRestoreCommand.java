@@ -2,10 +2,12 @@ package dev.parley.http.cli.kv;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.LiteralOption;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
@@ -14,10 +16,13 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "restore",
         description = "Reverts all keys with a prefix to an earlier revision. Keys that did not exist at that"
-                + " revision are deleted.")
+                + " revision are deleted. Keys whose lease has ended since are skipped.")
 public final class KeyRestoreCommand extends AskingCommand {
     @Option(names = "--revision", required = true, paramLabel = "<revision>", description = "Revert to this revision.")
     long revision;
+
+    @Mixin
+    LiteralOption literal = new LiteralOption();
 
     @Parameters(paramLabel = "<prefix>", description = "The prefix of the keys to revert.")
     String prefix = "";
@@ -28,6 +33,7 @@ public final class KeyRestoreCommand extends AskingCommand {
         if (prefix.isEmpty()) {
             throw new CommandFailure(ExitCode.USAGE, "the prefix must not be empty");
         }
+        literal.check(prefix, typed -> KeyNames.nowAndAt(this, typed, revision));
         NodeAnswer response = post(
                 "/v1/restore",
                 Endpoint.JSON.createObjectNode().put("prefix", prefix).put("revision", revision));
@@ -35,6 +41,9 @@ public final class KeyRestoreCommand extends AskingCommand {
         print(
                 response,
                 counts.path("restored").asString("") + " restored, "
-                        + counts.path("deleted").asString("") + " deleted");
+                        + counts.path("deleted").asString("") + " deleted"
+                        + (counts.has("skipped")
+                                ? ", " + counts.path("skipped") + " skipped because the lease has ended"
+                                : ""));
     }
 }

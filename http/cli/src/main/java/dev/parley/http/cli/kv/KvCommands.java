@@ -4,8 +4,8 @@ import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.lease.LeaseKeeper;
 import dev.parley.http.cli.lease.ServiceRegistration;
 import dev.parley.http.cli.shared.client.AskingCommand;
-import dev.parley.http.cli.shared.client.DoubtfulValue;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.LiteralOption;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NothingFound;
 import dev.parley.http.cli.shared.output.ColumnListing;
@@ -17,11 +17,13 @@ import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.message.Percent;
+import dev.parley.store.data.TypedPrefix;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -106,6 +108,7 @@ public final class KvCommands {
             String range = key.isEmpty() ? "" : "&prefix=" + Percent.encode(key);
             PagedListing.read(this, "/v1/kv?limit=1000" + range + query, items -> {
                 if (items.isEmpty()) {
+                    NothingFound.refuseFinalStar(key);
                     report(NothingFound.KEY.ofPrefix(key));
                 }
                 if (form.isJson() || form.isTable()) {
@@ -183,7 +186,7 @@ public final class KvCommands {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "<value>",
-                description = "The value to store. Default: read the value from standard input.")
+                description = "The value to store, or - for standard input. Default: standard input.")
         String value = "";
 
         @Override
@@ -201,7 +204,6 @@ public final class KvCommands {
             String query = (ttl.isEmpty() ? "" : "?ttl=" + Percent.encode(ttl))
                     + (lease.isEmpty() ? "" : "?lease=" + Percent.encode(lease));
             byte[] body = content(1, value);
-            DoubtfulValue.warning(argument(1, value), body.length == 0).ifPresent(this::warn);
             if (keepAlive) {
                 new ServiceRegistration(endpoint, terminal, key, body, life)
                         .keep(headers, answer -> print(answer, revision(answer)));
@@ -224,6 +226,9 @@ public final class KvCommands {
         @Option(names = "--prefix", description = "Treat <key> as a prefix, and delete all matching keys.")
         boolean prefix;
 
+        @Mixin
+        LiteralOption literal = new LiteralOption();
+
         @Parameters(paramLabel = "<key>", description = "The key to delete.")
         String key = "";
 
@@ -233,12 +238,18 @@ public final class KvCommands {
                 throw new CommandFailure(
                         ExitCode.USAGE, "the prefix must not be empty, because that would delete all keys");
             }
+            if (prefix) {
+                literal.check(key, typed -> KeyNames.now(this, typed));
+            }
             String deleted = prefix
                     ? delete("/v1/kv?prefix=" + Percent.encode(key))
                             .json()
                             .path("deleted")
                             .asString("")
                     : delete(path(key)).header("Parley-Deleted").orElse("0");
+            if (deleted.equals("0")) {
+                literal.checkUnmatched(key);
+            }
             print(Endpoint.JSON.createObjectNode().put("deleted", Long.parseLong(deleted)), deleted);
             if (!prefix && deleted.equals("0")) {
                 report(NothingFound.ofDeletedKey(key));
@@ -278,6 +289,7 @@ public final class KvCommands {
                 more = page.path("more").asBoolean(false) && left > 0;
             }
             if (left == limit) {
+                NothingFound.refuseFinalStar(prefix);
                 report(NothingFound.KEY.ofPrefix(prefix));
             }
         }
@@ -305,12 +317,24 @@ public final class KvCommands {
         @Option(names = "--count", paramLabel = "<count>", description = "Exit after this many changes.")
         long count = Long.MAX_VALUE;
 
+        @Option(
+                names = "--literal",
+                description = "Watch a key or prefix that ends with *, although no key matches it yet.")
+        boolean isLiteral;
+
         @Parameters(paramLabel = "<key>", description = "The key to watch.")
         String key = "";
 
         @Override
         public void run() {
             requireCount("--count", count);
+            var typed = new TypedPrefix(key);
+            if (!isLiteral
+                    && typed.endsWithStar()
+                    && KeyNames.now(this, typed).filter(Collection::isEmpty).isPresent()) {
+                throw new CommandFailure(ExitCode.USAGE, typed.unmatchedStar())
+                        .withAdvice("To watch a prefix, use --prefix. To take the star as typed, add --literal.");
+            }
             follow(
                     "/v1/watch?" + (prefix ? "prefix=" : "key=") + Percent.encode(key),
                     from,

@@ -40,7 +40,9 @@ public final class PlainKvCommand {
             return Optional.of(() -> terminal.printBytes(
                     read(terminal, endpoint, path, operands.get(1)).body()));
         }
-        if (operands.size() == 3 && operands.getFirst().equals("put")) {
+        if (operands.size() == 3
+                && operands.getFirst().equals("put")
+                && !operands.get(2).startsWith("@")) {
             return Optional.of(() -> put(terminal, endpoint, path, operands.get(2)));
         }
         return Optional.empty();

@@ -2,7 +2,9 @@ package dev.parley.http.cli.kv;
 
 import dev.parley.coordination.text.UserText;
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.LiteralOption;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.output.KeyValueLines;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -11,10 +13,15 @@ import dev.parley.http.cli.shared.terminal.VerdictCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Mixin;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley kv txn}: runs a transaction that is written as JSON or as for etcdctl. */
 @Command(
@@ -29,6 +36,9 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
 
     @Mixin
     InputFile input = new InputFile();
+
+    @Mixin
+    LiteralOption literal = new LiteralOption();
 
     private int exitCode = ExitCode.OK;
 
@@ -50,15 +60,43 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
         }
         boolean isJson =
                 text.stripLeading().startsWith("{") || text.stripLeading().startsWith("[");
-        String request = isJson ? text : EtcdctlTransaction.parse(text).toString();
-        NodeAnswer response = ask("POST", "/v1/txn", request.getBytes(StandardCharsets.UTF_8), JSON);
+        String request = isJson ? text : checked(EtcdctlTransaction.parse(text)).toString();
+        byte[] body = request.getBytes(StandardCharsets.UTF_8);
+        NodeAnswer response = ask("POST", "/v1/txn", body, JSON);
         JsonNode outcome = response.json();
         boolean succeeded = outcome.path("succeeded").asBoolean(false);
         exitCode = succeeded ? ExitCode.OK : ExitCode.FAILED;
-        print(response, succeeded ? "SUCCESS" : "FAILURE");
-        if (!form.isJson() && !form.isTable()) {
-            outcome.path("results").forEach(this::printResult);
+        String verdict = succeeded ? "SUCCESS" : "FAILURE";
+        var ranges =
+                new TransactionRanges(this, SharedJson.read(body).path(succeeded ? "success" : "failure"), outcome);
+        try {
+            if (form.isJson() || form.isTable()) {
+                printWhole(response, outcome, ranges);
+            } else {
+                terminal.out().println(verdict);
+                printResults(outcome.path("results"), ranges);
+            }
+        } catch (CommandFailure unreadable) {
+            throw new CommandFailure(
+                    ExitCode.OUTPUT_LOST,
+                    "the transaction ended with " + verdict + " at revision " + outcome.path("revision")
+                            + ", but not all keys of its ranges could be read: " + unreadable.getMessage());
         }
+    }
+
+    /** JSON is a request, and so is sent as it is. */
+    private JsonNode checked(JsonNode transaction) {
+        for (JsonNode delete : transaction.findValues("delete")) {
+            literal.check(delete.path("prefix").asString(""), typed -> KeyNames.now(this, typed));
+        }
+        for (JsonNode range : transaction.findValues("range")) {
+            literal.check(
+                    range.path("prefix").asString(""),
+                    typed -> typed.endsWithStar()
+                            ? KeyNames.now(this, typed).filter(Collection::isEmpty)
+                            : Optional.empty());
+        }
+        return transaction;
     }
 
     private String readInput() {
@@ -79,6 +117,27 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
         }
     }
 
+    private void printWhole(NodeAnswer response, JsonNode outcome, TransactionRanges ranges) {
+        JsonNode results = outcome.path("results");
+        int[] cutOff =
+                IntStream.range(0, results.size()).filter(ranges::isCutOff).toArray();
+        for (int index : cutOff) {
+            var range = (ObjectNode) results.path(index).path("range");
+            ranges.readRest(index, range.withArrayProperty("items")::add);
+            range.put("more", false);
+        }
+        print(cutOff.length == 0 ? response::text : outcome::toString, () -> outcome, List.of());
+    }
+
+    private void printResults(JsonNode results, TransactionRanges ranges) {
+        for (int index = 0; index < results.size(); index++) {
+            printResult(results.path(index));
+            if (ranges.isCutOff(index)) {
+                ranges.readRest(index, item -> KeyValueLines.print(terminal, item));
+            }
+        }
+    }
+
     /** Prints, after an empty line, what the kv command of the same name would print. */
     private void printResult(JsonNode result) {
         terminal.out().println();
@@ -90,10 +149,5 @@ public final class TxnCommand extends AskingCommand implements IExitCodeGenerato
             KeyValueLines.print(terminal, result.at("/get/item"));
         }
         result.at("/range/items").forEach(item -> KeyValueLines.print(terminal, item));
-        if (result.at("/range/more").asBoolean(false)) {
-            terminal.err()
-                    .println(
-                            "parley: the output is truncated, because a range has more keys than the transaction returned");
-        }
     }
 }

@@ -49,6 +49,7 @@ final class ExtractCommandTest {
             run("config set shop/a~1b [1,null]").output();
             run("config set shopping true").output();
             run("kv put other 1").output();
+            run("kv put orders/instance 1 --ttl 1h").output();
             run("kv put orders/binary", (byte) 0xff, (byte) 0).output();
             String before = run("kv put orders/größe 一").output().strip();
             keys = run("kv export orders/").output();
@@ -73,6 +74,11 @@ final class ExtractCommandTest {
                     "{\"delete\":{\"key\":\"orders/binary\"}}\n",
                     run("extract " + backup + " --changed-after " + before).output());
             run(extract + " --prefix odrers/").assertFails(1, "has no keys below odrers/");
+            run(extract + " --prefix orders/*").assertFails(64, "is not a wildcard");
+            CommandRun leased = run(extract + " --prefix orders/instance");
+            assertEquals("", leased.output());
+            assertTrue(leased.errors().contains("left out 1 key with a lease"), leased::errors);
+            assertTrue(run(extract + " --include-leased").output().contains("orders/instance"));
             run(extract + "000").assertFails(1, "holds revisions 0 to");
             run("extract " + data).assertFails(1, "is in use");
         }

@@ -225,15 +225,4 @@ final class IntendedChangeTest {
                     errors("dev", "config " + read.formatted("odrers", "prod")).contains("the service odrers"));
         }
     }
-
-    @Test
-    void textThatLooksLikeASourceOfInputIsStoredWithAWarning() throws IOException {
-        String existing = "@" + file("a", "content") + "/a";
-        for (String put : List.of("kv put k", "config set k --string")) {
-            assertTrue(errors("admin", put + " -").contains("omit the value"));
-            assertTrue(errors("admin", put + " " + existing).contains("the file's content"));
-            node.runAtTerminal("admin", put, "").assertFails(ExitCode.OK, "standard input is empty");
-            Stream.of("", " ", " @nobody", " a-b").forEach(value -> assertEquals("", errors("admin", put + value)));
-        }
-    }
 }

@@ -136,7 +136,6 @@ final class WrongGuessesTest {
                 "kv get features/checkout --stale",
                 "kv get features/ --prefix",
                 "kv ls features/",
-                "kv ls app/*",
                 "config get app/a",
                 "config list app/"
             })

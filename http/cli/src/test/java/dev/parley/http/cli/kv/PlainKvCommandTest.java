@@ -85,6 +85,8 @@ final class PlainKvCommandTest {
         false | kv get
         false | kv put a
         false | kv put a -1
+        false | kv put a -
+        false | kv put a @pom.xml
         false | kv put a --endpoint URL v
         false | kv del a
         """)

@@ -1,6 +1,7 @@
 package dev.parley.http.api.lock;
 
 import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.read.FinalStar;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
@@ -14,14 +15,19 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Need;
+import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.TypedPrefix;
 import dev.parley.store.state.Guards;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code /v1/locks/<name>/guards}: below which prefixes a fence of the lock is mandatory. */
 public final class GuardResource implements Resource {
@@ -61,6 +67,14 @@ public final class GuardResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Bytes prefix = JsonObject.read(request, content, GuardResource::prefix);
+        var typed = new TypedPrefix(prefix.utf8());
+        if (typed.endsWithStar()) {
+            // The permission comes first, because the refusal tells whether such keys exist.
+            request.caller().require(Need.of(Verb.WRITE, AccessKind.KEY, KeyRange.prefix(prefix)));
+            try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
+                FinalStar.requireMatch(read, typed, "/prefix");
+            }
+        }
         Command command = new LockCommand.PutGuard(lock, id, prefix);
         return companions.write(request.replica(), command, request, content, timeout);
     }

@@ -11,6 +11,7 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Numbers;
+import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Problem;
 import dev.parley.store.access.AccessKind;
@@ -47,10 +48,16 @@ public final class RestoreResource implements Resource {
 
     private Answer restore(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Duration timeout = request.onlyTimeout();
+        Params params = request.params(List.of("all", "timeout"));
+        Duration timeout = params.timeout();
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Command.Restore command = JsonObject.read(request, content, RestoreResource::command);
+        if (!params.flag("all") && command.range().equals(KeyRange.ALL)) {
+            throw Problem.field(
+                    "/prefix",
+                    "An empty prefix covers every key, and the restore would delete all newer keys. Add all=true to the URL to confirm.");
+        }
         return new Run(companions, request, content, nanos.getAsLong() + timeout.toNanos()).restore(command);
     }
 
@@ -71,6 +78,7 @@ public final class RestoreResource implements Resource {
         private long split;
         private long restored;
         private long deleted;
+        private long skipped;
         private long firstRevision;
         private long lastRevision;
         private boolean replayed;
@@ -90,7 +98,7 @@ public final class RestoreResource implements Resource {
                 Outcome.Restored part = part(result, command);
                 add(part);
                 if (part.next().isEmpty()) {
-                    Answer answer = answer(restored, deleted, firstRevision, lastRevision, split);
+                    Answer answer = answer();
                     return replayed ? answer.header("Idempotent-Replay", "true") : answer;
                 }
                 command = new Command.Restore(
@@ -125,6 +133,7 @@ public final class RestoreResource implements Resource {
             }
             restored += part.restored();
             deleted += part.deleted();
+            skipped += part.skipped();
         }
 
         /** A refusal in the middle is no definite one: part of the prefix is restored. */
@@ -138,18 +147,20 @@ public final class RestoreResource implements Resource {
                     .with("deleted", deleted)
                     .with("split", split);
         }
-    }
 
-    /** @param split how many revisions it took */
-    private static Answer answer(long restored, long deleted, long firstRevision, long lastRevision, long split) {
-        JsonWriter json = new JsonWriter(128);
-        json.object().name("restored").number(restored);
-        json.name("deleted").number(deleted);
-        json.name("first_revision").number(firstRevision);
-        json.name("last_revision").number(lastRevision);
-        if (split > 1) {
-            json.name("split").number(split);
+        private Answer answer() {
+            JsonWriter json = new JsonWriter(128);
+            json.object().name("restored").number(restored);
+            json.name("deleted").number(deleted);
+            if (skipped > 0) {
+                json.name("skipped").number(skipped);
+            }
+            json.name("first_revision").number(firstRevision);
+            json.name("last_revision").number(lastRevision);
+            if (split > 1) {
+                json.name("split").number(split);
+            }
+            return Answer.json(200, json.end()).revision(lastRevision);
         }
-        return Answer.json(200, json.end()).revision(lastRevision);
     }
 }

@@ -41,7 +41,7 @@ public final class IntentReader {
     /** Asks for the differences in place of a checked plan, so that a client can show them even if they are invalid. */
     static final String COMPARE_ONLY = "compare_only";
 
-    static final List<String> ROLLBACK_FIELDS = List.of("path", "prefix", "revision");
+    static final List<String> ROLLBACK_FIELDS = List.of("path", "prefix", "revision", "literal");
 
     private static final int LAYERS_MAX = 10_000;
     private static final int FILES_PER_LAYER_MAX = 100;
@@ -185,10 +185,13 @@ public final class IntentReader {
     }
 
     private static Undo undo(JsonObject body) {
-        body.only(List.of("revision", "prefix"));
+        body.only(List.of("revision", "prefix", "literal"));
         String prefix = body.text("prefix").orElse("");
         PathKeys.prefixOfField(body.pointer("prefix"), prefix);
-        return new Undo(body.number("revision", 1, Numbers.MAX).orElseThrow(() -> body.missing("revision")), prefix);
+        return new Undo(
+                body.number("revision", 1, Numbers.MAX).orElseThrow(() -> body.missing("revision")),
+                prefix,
+                body.flag("literal"));
     }
 
     private static String application(JsonObject body, String field) {
@@ -217,6 +220,8 @@ public final class IntentReader {
                 ? ConfigScope.path(PathKeys.ofField(body.pointer("path"), body.requiredText("path")))
                 : ConfigScope.prefix(PathKeys.prefixOfField(body.pointer("prefix"), body.requiredText("prefix")));
         return new Rollback(
-                target, body.number("revision", 1, Numbers.MAX).orElseThrow(() -> body.missing("revision")));
+                target,
+                body.number("revision", 1, Numbers.MAX).orElseThrow(() -> body.missing("revision")),
+                body.flag("literal"));
     }
 }

@@ -23,7 +23,7 @@ public final class Cors {
             "ETag, Location, Age, Allow, Retry-After, Preference-Applied, Idempotent-Replay,"
                     + " Parley-Revision, Parley-Node, Parley-Request-Id, Parley-Create-Revision, Parley-Version, Parley-Lease,"
                     + " Parley-Consistency, Parley-Deleted, Parley-Stable, Parley-Missing, Parley-Log, Parley-Warnings,"
-                    + " traceparent";
+                    + " Parley-Left-Out, traceparent";
 
     private final List<String> origins;
     private final HostNames hosts;

@@ -330,7 +330,7 @@ final class LimitedUsersTest {
             403 POST /v1/compact {"revision":1}
             200 POST /v1/restore {"prefix":"export/","revision":%2$s}
             403 POST /v1/restore {"prefix":"hidden/","revision":1}
-            403 POST /v1/restore {"prefix":"","revision":1}
+            403 POST /v1/restore?all=true {"prefix":"","revision":1}
             """.formatted(hidden, mine));
         assertTable(user("cluster", "read cluster", "write cluster"), """
             403 GET /v1/backup

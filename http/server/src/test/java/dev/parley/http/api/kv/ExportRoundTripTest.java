@@ -1,5 +1,6 @@
 package dev.parley.http.api.kv;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import dev.parley.store.replica.SingleNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +19,38 @@ import org.junit.jupiter.api.Test;
 final class ExportRoundTripTest {
     private static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void keysWithALeaseAreLeftOutAndCounted() {
+        try (TestServer server = TestServer.start()) {
+            server.put("/v1/kv/a/permanent", "1");
+            server.put("/v1/kv/other?ttl=1h", "1");
+            assertEquals(Optional.empty(), server.get("/v1/export?prefix=a/").header("Parley-Left-Out"));
+            long then = server.put("/v1/kv/a/1?ttl=1h", "1").revision();
+            server.put("/v1/kv/a/2?ttl=1h", "1");
+
+            Map.of("", "2", "&revision=" + then, "1").forEach((query, leftOut) -> {
+                HttpReply export = server.get("/v1/export?prefix=a/" + query);
+                assertEquals(Optional.of(leftOut), export.header("Parley-Left-Out"));
+                assertEquals(
+                        "a/permanent",
+                        export.body().lines().map(line -> line.split("\"")[5]).collect(joining()));
+            });
+            HttpReply all = server.get("/v1/export?prefix=a/&include_leased=true");
+            assertEquals(3, all.body().lines().count());
+            assertEquals(Optional.empty(), all.header("Parley-Left-Out"));
+        }
+    }
+
+    @Test
+    void aFinalStarIsRefusedUnlessKeysHaveIt() {
+        try (TestServer server = TestServer.start()) {
+            server.put("/v1/kv/a/1", "1");
+            assertEquals(400, server.get("/v1/export?prefix=a/*").status());
+            server.put("/v1/kv/a/*", "1");
+            assertEquals(1, server.get("/v1/export?prefix=a/*").body().lines().count());
+        }
     }
 
     @Test

@@ -40,6 +40,21 @@ class GuardResourceTest {
     }
 
     @Test
+    void aFinalStarIsRefusedUnlessKeysHaveIt() {
+        HttpReply refused = server.put("/v1/locks/l/guards/one", "{\"prefix\":\"g/*\"}");
+        assertProblem(400, "malformed-field", refused);
+        assertEquals(
+                "The prefix g/* matches nothing, because its final * is not a wildcard; use the prefix g/.",
+                refused.json().get("detail").asString());
+        assertProblem(428, "guarded", server.put("/v1/kv/g/a", "1"));
+
+        server.put("/v1/kv/hosts/*.example", "1");
+        assertEquals(
+                201,
+                server.put("/v1/locks/l/guards/two", "{\"prefix\":\"hosts/*\"}").status());
+    }
+
+    @Test
     void aGuardIsStoredShownChangedAndRemoved() {
         assertEquals(
                 "[{\"id\":\"one\",\"prefix\":\"g/\"}]",

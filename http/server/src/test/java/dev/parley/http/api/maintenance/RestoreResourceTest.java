@@ -2,6 +2,7 @@ package dev.parley.http.api.maintenance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
@@ -50,6 +51,36 @@ class RestoreResourceTest {
         assertEquals(
                 "ann",
                 server.get("/v1/history/p/a").json().at("/items/0/author").asString());
+    }
+
+    @Test
+    void anEmptyPrefixNeedsAConfirmation() {
+        long then = server.put("/v1/kv/old", "1").revision();
+        long last = server.put("/v1/kv/new", "1").revision();
+        String body = "{\"prefix\":\"\",\"revision\":" + then + "}";
+
+        for (String query : new String[] {"", "?all=false"}) {
+            HttpReply refused = server.post("/v1/restore" + query, body);
+            assertEquals(400, refused.status());
+            assertTrue(refused.body().contains("all=true"), refused::toString);
+        }
+        assertEquals(last, server.revision());
+        assertEquals(
+                1,
+                server.post("/v1/restore?all=true", body).json().get("deleted").asLong());
+    }
+
+    @Test
+    void skippedKeysAreCountedInARepeatedAnswerToo() {
+        server.node().useNewestFormat();
+        server.put("/v1/kv/p/permanent", "1");
+        long then = server.put("/v1/kv/p/leased?ttl=1h", "1").revision();
+        server.delete("/v1/kv?prefix=p/");
+
+        HttpReply reply = restore("p/", then, "Idempotency-Key: once");
+        assertEquals(1, reply.json().get("restored").asLong());
+        assertEquals(1, reply.json().get("skipped").asLong());
+        assertEquals(reply.json(), restore("p/", then, "Idempotency-Key: once").json());
     }
 
     @Test

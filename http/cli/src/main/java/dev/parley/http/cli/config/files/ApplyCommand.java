@@ -96,6 +96,7 @@ public final class ApplyCommand extends FilesCommand {
         ArrayNode schemas = body.putArray("schemas");
         plan.prefixSchemas().forEach(schema -> schemas.addObject()
                 .put("prefix", schema.path())
+                .put("force", PrefixSchemas.copyNeedsForce(schema.path()))
                 .set("schema", schema.wanted().schema()));
         publish(body, plan);
     }
@@ -111,7 +112,7 @@ public final class ApplyCommand extends FilesCommand {
             try {
                 change.emergency()
                         .send(
-                                PrefixSchemas.url(schema.path()),
+                                PrefixSchemas.urlOfCopy(schema.path()),
                                 url -> put(url, schema.wanted().schema()));
             } catch (CommandFailure failure) {
                 throw failure.withContext(

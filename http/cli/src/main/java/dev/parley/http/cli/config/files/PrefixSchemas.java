@@ -2,6 +2,8 @@ package dev.parley.http.cli.config.files;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.message.Percent;
+import dev.parley.store.config.SchemaScope;
+import dev.parley.store.data.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,6 +29,16 @@ public final class PrefixSchemas {
 
     public static String url(String prefix) {
         return "/v1/config-schemas/" + Percent.encode(prefix);
+    }
+
+    /** The URL at which to attach a schema that was accepted before, in an export or under a service's former name. */
+    public static String urlOfCopy(String prefix) {
+        return url(prefix) + (copyNeedsForce(prefix) ? "?force=true" : "");
+    }
+
+    /** A node refuses a new prefix whose final star matches nothing, but a stored one must not stop a rename or an import halfway. */
+    public static boolean copyNeedsForce(String prefix) {
+        return new SchemaScope(Key.of(prefix)).endsWithLiteralStar();
     }
 
     /** The schemas of an export that differ from the stored ones. */

@@ -5,6 +5,7 @@ import dev.parley.http.cli.config.protection.ReviewText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.output.Listing;
+import dev.parley.http.cli.shared.request.ConfigNames;
 import dev.parley.http.cli.shared.request.ReadableListing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -68,6 +69,9 @@ public final class ConfigHistoryCommand extends AskingCommand {
         int count = since.isPresent() && !hasOption("--limit") ? LIMIT_WITH_SINCE : limit;
         requireCount("--limit", count);
         List<JsonNode> items = merge(prefixes().stream().map(this::open).toList(), count);
+        if (items.isEmpty()) {
+            ConfigNames.refuseUnmatchedStar(this, prefix);
+        }
         List<String> columns = new ArrayList<>(List.of("revision", "at", "type", "path", "author"));
         // Most histories have no reviews or emergencies, and their tables need no columns for them.
         Stream.of("approved_by", "untried_accepted_by", "emergency", "restores")
@@ -152,7 +156,10 @@ public final class ConfigHistoryCommand extends AskingCommand {
                 return items;
             }
             if (!items.isEmpty() && items.size() + release.size() > count) {
-                since.ifPresent(time -> note("there are more changes since " + time + "; raise --limit to see them"));
+                if (since.isPresent() || !hasOption("--limit")) {
+                    note("there are more changes"
+                            + since.map(time -> " since " + time).orElse("") + "; raise --limit to see them");
+                }
                 return items;
             }
             items.addAll(release);

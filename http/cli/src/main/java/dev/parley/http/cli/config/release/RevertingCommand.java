@@ -1,6 +1,8 @@
 package dev.parley.http.cli.config.release;
 
 import com.google.common.collect.Iterables;
+import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.LiteralOption;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import java.util.List;
@@ -10,6 +12,15 @@ import tools.jackson.databind.node.ObjectNode;
 /** What {@code rollback} and {@code undo} share: both publish earlier values again. */
 abstract class RevertingCommand extends PlannedCommand {
     private static final int PATHS_SHOWN_MAX = 10;
+
+    @Mixin
+    private LiteralOption literal = new LiteralOption();
+
+    /** The start of a request to revert something. Nodes of version 1.5 take every prefix literally, and do not know the field. */
+    final ObjectNode newIntent() {
+        ObjectNode intent = Endpoint.JSON.createObjectNode();
+        return literal.isGiven() ? intent.put("literal", true) : intent;
+    }
 
     @Mixin
     private UnsealOption unseal = new UnsealOption();

@@ -1,7 +1,6 @@
 package dev.parley.http.cli.config.release;
 
 import dev.parley.http.cli.config.files.PlanEffect;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.StrictOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -36,8 +35,7 @@ public final class RollbackCommand extends RevertingCommand {
     public void run() {
         long revision = isRevision() ? Long.parseLong(point) : revisionAtTime();
         boolean isImmediate = !onlyPlans && !change.isDeferred();
-        ObjectNode rollback =
-                Endpoint.JSON.createObjectNode().put(scope(), path).put("revision", revision);
+        ObjectNode rollback = newIntent().put(scope(), path).put("revision", revision);
         if (revision < 1) {
             // Released scripts get the node's refusal, and with it the exit code 1.
             if (isImmediate || (!onlyPlans && change.isReview())) {

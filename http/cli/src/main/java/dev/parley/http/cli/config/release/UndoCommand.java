@@ -1,7 +1,6 @@
 package dev.parley.http.cli.config.release;
 
 import dev.parley.http.cli.config.files.PlanReport;
-import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import java.util.List;
@@ -34,9 +33,7 @@ public final class UndoCommand extends RevertingCommand {
         requireCount("the revision", revision);
         ChangePlan plan;
         try {
-            plan = plan(
-                    "undo",
-                    Endpoint.JSON.createObjectNode().put("revision", revision).put("prefix", prefix));
+            plan = plan("undo", newIntent().put("revision", revision).put("prefix", prefix));
         } catch (CommandFailure failure) {
             throw advice(failure).map(failure::withAdvice).orElse(failure);
         }

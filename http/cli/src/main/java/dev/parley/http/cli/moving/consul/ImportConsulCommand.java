@@ -5,6 +5,7 @@ import dev.parley.http.cli.kv.InputFile;
 import dev.parley.http.cli.moving.consul.KeyCopier.Write;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.LiteralOption;
 import dev.parley.http.cli.shared.output.ProgressLine;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -45,6 +46,9 @@ public final class ImportConsulCommand extends AskingCommand {
 
     @Option(names = "--replace", description = "Overwrite keys in Parley that differ from the export.")
     boolean replace;
+
+    @Mixin
+    LiteralOption literal = new LiteralOption();
 
     @Option(
             names = "--to-files",
@@ -110,6 +114,12 @@ public final class ImportConsulCommand extends AskingCommand {
                     defaultContext.orElse(LayerNames.SHARED));
             writeFiles(directory.get(), SpringConsulFiles.of(entries, layout, warning -> warn(result, warning)));
         } else {
+            if (replace) {
+                literal.check(
+                        selected,
+                        typed -> Optional.of(
+                                entries.stream().map(ConsulEntry::key).toList()));
+            }
             copyKeys(entries, all.size() - entries.size());
         }
     }

@@ -1,7 +1,9 @@
 package dev.parley.http.cli.moving.etcd;
 
+import dev.parley.http.cli.kv.KeyNames;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
+import dev.parley.http.cli.shared.client.LiteralOption;
 import dev.parley.http.cli.shared.output.ProgressLine;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
@@ -11,12 +13,14 @@ import dev.parley.http.cli.shared.terminal.PendingFile;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.etcd.snapshot.DamagedSnapshot;
 import dev.parley.http.etcd.snapshot.SnapshotReader;
+import dev.parley.store.data.TypedPrefix;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
@@ -90,6 +94,9 @@ public final class EtcdCommands {
         boolean replace;
 
         @Mixin
+        final LiteralOption literal = new LiteralOption();
+
+        @Mixin
         final EtcdOptions connection = new EtcdOptions();
 
         private LeftBehind leftBehind = new LeftBehind(List.of(), List.of(), true);
@@ -133,9 +140,7 @@ public final class EtcdCommands {
             try (SnapshotReader reader = SnapshotReader.open(file, scratch)) {
                 leftBehind = LeftBehind.in(reader);
                 SavedEtcd source = new SavedEtcd(reader);
-                if (!replace) {
-                    moving.requireNothingToLose(source);
-                }
+                requireNothingToLose(moving, source);
                 return moving.copy(source);
             }
         }
@@ -146,8 +151,24 @@ public final class EtcdCommands {
         }
 
         private void requireNothingToLose(Import moving, Gateway etcd) throws IOException {
+            requireNothingToLose(moving, new RunningEtcd(etcd, prefix));
+        }
+
+        private void requireNothingToLose(Import moving, Source source) throws IOException {
+            var typed = new TypedPrefix(prefix);
+            if (typed.endsWithStar() && !Import.hasKeys(source, prefix)) {
+                literal.checkUnmatched(prefix);
+            }
             if (!replace) {
-                moving.requireNothingToLose(new RunningEtcd(etcd, prefix));
+                moving.requireNothingToLose(source);
+            } else if (typed.isDoubtful()) {
+                // Only Parley's keys are at risk, but the folder that the user meant may not have been copied yet.
+                List<String> names =
+                        new ArrayList<>(Import.hasKeys(source, typed.folder()) ? List.of(typed.folder()) : List.of());
+                literal.check(prefix, same -> {
+                    KeyNames.now(this, typed).ifPresent(names::addAll);
+                    return names.isEmpty() ? Optional.empty() : Optional.of(names);
+                });
             }
         }
 

@@ -48,6 +48,13 @@ public final class Import {
         writer = guarded;
     }
 
+    /** Whether the source has a key with this prefix. */
+    public static boolean hasKeys(Source source, String prefix) throws IOException {
+        boolean hasKeys = !source.page(Range.prefix(prefix)).items().isEmpty();
+        source.rewind();
+        return hasKeys;
+    }
+
     private void requireSame(Source source) throws IOException {
         SideBySide found =
                 new Pass(source, target, new Progress(told, "compared")).run(range, item -> true, changes -> {});

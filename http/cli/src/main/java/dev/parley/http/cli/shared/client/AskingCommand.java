@@ -61,17 +61,14 @@ public abstract class AskingCommand extends PrintingCommand {
         return ask("PUT", path, body.toString().getBytes(StandardCharsets.UTF_8), JSON);
     }
 
-    /** Empty unless the positional argument was given. */
-    public final Optional<String> argument(int position, String argument) {
-        return hasArgument(position) ? Optional.of(argument) : Optional.empty();
+    /** The positional argument that holds a value, which may be missing or empty. */
+    public final ValueArgument valueArgument(int position, String argument) {
+        return new ValueArgument(hasArgument(position) ? Optional.of(argument) : Optional.empty());
     }
 
-    /** The argument when there was one, if only an empty one; else what comes from standard input. */
+    /** Reads a {@link #valueArgument}. */
     public final byte[] content(int position, String argument) {
-        if (hasArgument(position)) {
-            return argument.getBytes(StandardCharsets.UTF_8);
-        }
-        return terminal.readAll("the value");
+        return valueArgument(position, argument).read(terminal);
     }
 
     /**

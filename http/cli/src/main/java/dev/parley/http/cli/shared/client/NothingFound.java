@@ -1,9 +1,11 @@
 package dev.parley.http.cli.shared.client;
 
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.ShellWords;
 import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.store.data.TypedPrefix;
 
 /**
  * Says where else to look for a key or an entry that does not exist. New users take keys and the configuration for one store, and prefixes
@@ -47,20 +49,24 @@ public enum NothingFound {
                 : failure;
     }
 
+    /** Call this when a name or prefix has matched nothing. */
+    public static void refuseFinalStar(String name) {
+        var prefix = new TypedPrefix(name);
+        if (prefix.endsWithStar()) {
+            throw new CommandFailure(ExitCode.USAGE, prefix.unmatchedStar());
+        }
+    }
+
     /** The note for a listing without items. */
     public String ofPrefix(String prefix) {
-        if (prefix.endsWith("*")) {
-            return "A prefix has no wildcards; try: " + listCommand + prefixOf(prefix);
-        }
         return ("No " + noun + " was found. " + separation + "; try: " + otherGroup + "ls " + prefixOf(prefix)).strip();
     }
 
     /** The note for a deletion of one key that did not exist. */
     public static String ofDeletedKey(String key) {
         return "There was no such key. "
-                + (isFolder(key)
-                        ? "To delete all keys with a prefix, run: parley kv del --prefix "
-                                + (key.equals("*") ? "<prefix>" : prefixOf(key))
+                + (key.endsWith("/")
+                        ? "To delete all keys with a prefix, run: parley kv del --prefix " + ShellWords.quote(key)
                         : KEY.separation + "; to delete a setting, see: parley config delete --help");
     }
 

@@ -91,6 +91,18 @@ final class ImportConsulCommandTest {
     }
 
     @Test
+    void replacingAFolderDoesNotOverwriteItsNeighbour() {
+        server.put("/v1/kv/shop-api/a", "own");
+        add("shop/a", "new");
+        add("shop-api/a", "new");
+        run("import consul --replace --prefix shop").assertFails(ExitCode.USAGE, "but also shop-api/");
+        run("import consul --replace --prefix shop/").output();
+        assertEquals("own", server.get("/v1/kv/shop-api/a").body());
+        run("import consul --replace --prefix shop --literal").output();
+        assertEquals("new", server.get("/v1/kv/shop-api/a").body());
+    }
+
+    @Test
     void aConflictOrABadEntryAtTheEndChangesNothing() {
         for (int i = 0; i < 300; i++) {
             add("late/" + i, "new");

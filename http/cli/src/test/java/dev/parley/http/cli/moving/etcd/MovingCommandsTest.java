@@ -117,6 +117,21 @@ final class MovingCommandsTest {
     }
 
     @Test
+    void replacingAFolderDoesNotDeleteItsNeighbour() {
+        TestServer etcd = started(TestServer.start());
+        etcd.put("/v1/kv/shop/a", "1");
+        parley.put("/v1/kv/shop-api/a", "1");
+        String replace = "import etcd --replace --from http://127.0.0.1:" + etcd.port() + " --prefix ";
+
+        assertTrue(run(ExitCode.USAGE, (replace + "shop").split(" ")).contains("but also shop-api/"));
+        assertTrue(run(ExitCode.USAGE, (replace + "shop/*").split(" ")).contains("not a wildcard"));
+        run(ExitCode.OK, (replace + "shop/").split(" "));
+        assertEquals(200, parley.get("/v1/kv/shop-api/a").status());
+        run(ExitCode.OK, (replace + "shop --literal").split(" "));
+        assertEquals(404, parley.get("/v1/kv/shop-api/a").status());
+    }
+
+    @Test
     void theHolderRenewsALeaseThatAnAdministratorHasImported() throws Exception {
         TestServer etcd = started(TestServer.start());
         etcd.post("/v3/lease/grant", "{\"ID\":77,\"TTL\":900}");

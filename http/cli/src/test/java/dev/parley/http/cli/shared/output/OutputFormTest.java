@@ -103,8 +103,8 @@ final class OutputFormTest {
 
     @Test
     void aTerminalTellsValuesApartThatAPipeShowsAsADash() {
-        printed("kv put kinds/dash -");
-        printed("kv put kinds/empty");
+        NODE.put("/v1/kv/kinds/dash", new byte[] {'-'});
+        NODE.put("/v1/kv/kinds/empty", new byte[0]);
         NODE.put("/v1/kv/kinds/binary", new byte[] {0, -1, -2});
         printed("kv put kinds/quoted \"-\"");
 
