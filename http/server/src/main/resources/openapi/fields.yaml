@@ -1128,7 +1128,7 @@ schemas:
     profiles: Limits the hook to events about the configuration of these profiles
     url: The http or https URL that events are posted to
     priority: 0 (default) to 1,000; hooks with a higher priority are called first
-    format: The body that the receiver expects, which is json (default), slack, mattermost, teams, google-chat or discord
+    format: The body that the receiver expects, which is json, slack, mattermost, teams, google-chat or discord. The default is the chat that the URL belongs to, or else json
     console_url: The cluster's address as browsers reach it, for the links in chat messages
   HookList:
     hooks: The hooks

@@ -401,13 +401,13 @@ maintenance:
 
 access:
   PUT /v1/access/roles/<name>:
-    {id: putRole, does: Create or change a role, ask: /v1/access/roles/app-orders, query: [timeout], body: RoleWish, example: {permissions: [read key orders/*]}, 200: RoleStored, 201: RoleStored}
+    {id: putRole, does: Create or change a role, ask: /v1/access/roles/app-orders, query: [timeout, allow], body: RoleWish, example: {permissions: [read key orders/*]}, 200: RoleStored, 201: RoleStored}
   GET /v1/access/roles/<name>:
     {id: getRole, does: Show a role, ask: /v1/access/roles/app-orders, query: [read], 200: Role}
   GET /v1/access/roles:
     {id: listRoles, does: List the roles, query: [read], 200: RoleList}
   PUT /v1/access/issuers/<name>:
-    {id: putIssuer, does: Create or replace an issuer, needs: "Only the role `root` may change an issuer.", ask: /v1/access/issuers/k8s, query: [timeout], body: IssuerWish, example: {url: "https://kubernetes.default.svc", audience: parley, keys: {keys: [{kty: EC, crv: P-256, kid: k1, x: "G46AFL8ACXA7SSSsM10iMKz2AYIjKw_U5AhARc9HkIg", "y": "7qMToATjMkplD2tnIdxVucqqgSGvogoltwAZqBot3q4"}]}}, 200: AtRevision, 201: AtRevision}
+    {id: putIssuer, does: Create or replace an issuer, needs: "Only the role `root` may change an issuer.", ask: /v1/access/issuers/k8s, query: [timeout, allow], body: IssuerWish, example: {url: "https://kubernetes.default.svc", audience: parley, keys: {keys: [{kty: EC, crv: P-256, kid: k1, x: "G46AFL8ACXA7SSSsM10iMKz2AYIjKw_U5AhARc9HkIg", "y": "7qMToATjMkplD2tnIdxVucqqgSGvogoltwAZqBot3q4"}]}}, 200: AtRevision, 201: AtRevision}
   GET /v1/access/issuers/<name>:
     {id: getIssuer, does: Show an issuer, ask: /v1/access/issuers/k8s, query: [read], has status: true, 200: Issuer}
   POST /v1/access/issuers/<name>:reseal:
@@ -417,7 +417,7 @@ access:
   DELETE /v1/access/issuers/<name>:
     {id: deleteIssuer, does: Delete an issuer, needs: "Only the role `root` may delete an issuer.", ask: /v1/access/issuers/k8s, query: [timeout], headers: [Prefer], 200: UsersDeleted, 204: none}
   PUT /v1/access/users/<name>:
-    {id: putUser, does: Create or change a user, ask: /v1/access/users/orders, query: [timeout], body: UserWish, example: {roles: [app-orders]}, 200: UserStored, 201: UserStored}
+    {id: putUser, does: Create or change a user, ask: /v1/access/users/orders, query: [timeout, allow], body: UserWish, example: {roles: [app-orders]}, 200: UserStored, 201: UserStored}
   GET /v1/access/users/<name>:
     {id: getUser, does: Show a user, ask: /v1/access/users/orders, query: [read], 200: User}
   GET /v1/access/users/<name>/holdings:

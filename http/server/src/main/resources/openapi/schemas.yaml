@@ -28,6 +28,7 @@ parameters:
   acks: [text, "How many nodes must have the message on disk: local, one-peer (default) or majority"]
   after: [text, "Continue after this point: the field next of the previous page, or a position"]
   all: [boolean, "For members, include those that are down; for chat rooms, include empty ones; for a delete or a restore, confirm that it covers all keys"]
+  allow: [text, "The kind of doubtful change to accept, as the refusal's field `allow` names it"]
   applied: [text, "How many members must have applied the change: none (default), majority or all"]
   as: [text, "The format of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
   base64: [boolean, "Encode all values in Base64"]

@@ -2,9 +2,9 @@
 import { write } from './api.js';
 
 /** @param revision of the object as it was shown; undefined creates the object. @param what such as 'The user ann' */
-export async function writeVersion(method, path, { what, revision, body, headers }) {
+export async function writeVersion(method, path, { what, revision, params, body, headers }) {
   try {
-    return await write(method, path, { body, headers: { ...headers, ...(revision ? { 'If-Match': `"${revision}"` } : { 'If-None-Match': '*' }) } });
+    return await write(method, path, { params, body, headers: { ...headers, ...(revision ? { 'If-Match': `"${revision}"` } : { 'If-None-Match': '*' }) } });
   } catch (problem) {
     if (problem.status === 412) problem.message = revision ? `${what} was changed by somebody else. Cancel to see the current state.` : `${what} already exists.`;
     throw problem;

@@ -202,8 +202,8 @@ final class SignInBrowserTest {
             assertThat(page.getByRole(AriaRole.DIALOG)).containsText("The next sign-in undoes any change");
             Chromium.assertReadable(page);
             page.getByRole(AriaRole.DIALOG).getByLabel("reader").check();
-            Chromium.button(page, "Save").click();
-            assertThat(page.locator("body")).containsText("The next sign-in of " + user + " replaces these roles");
+            Chromium.button(page, "Save until the next sign-in").click();
+            assertThat(page.locator("body")).containsText("Saved the user " + user);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.parley.http.etcd;
 import dev.parley.http.api.access.AccessControl;
 import dev.parley.http.api.access.Ownerless;
 import dev.parley.http.api.caller.Caller;
+import dev.parley.http.api.cluster.peer.PublishedSecret;
 import dev.parley.http.audit.AuditText;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.message.AuthStatusResponse;
@@ -156,6 +157,9 @@ final class AuthCalls {
             if (!root.roles().contains(Access.ROOT)) {
                 throw AuthEntries.refused("root user does not have root role");
             }
+            if (!access.enforces() && access.acceptsPublishedSecret()) {
+                throw EtcdFailure.of(Code.FAILED_PRECONDITION, PublishedSecret.OBJECTION_TO_ENFORCING);
+            }
             Ownerless.objectionToEnforcing(view, "run parley access enforce --force")
                     .ifPresent(objection -> {
                         throw EtcdFailure.of(Code.FAILED_PRECONDITION, objection);
@@ -204,14 +208,14 @@ final class AuthCalls {
         boolean without = request.getOptions().getNoPassword()
                 || request.getPassword().isEmpty()
                         && request.getHashedPassword().isEmpty();
-        String hash = without ? "" : hash(request.getPassword(), request.getHashedPassword());
+        String hash = without ? "" : hash(request.getName(), request.getPassword(), request.getHashedPassword());
         return entries.submit(new AccessCommand.PutUser(request.getName(), List.of(), hash), scope);
     }
 
     /** @param hashed by bcrypt and in base64, as newer clients send it */
-    private String hash(String password, String hashed) {
+    private String hash(String user, String password, String hashed) {
         if (hashed.isEmpty()) {
-            return access.hash(password);
+            return access.hash(user, password);
         }
         return decoded(hashed)
                 .filter(hash -> BCRYPT.matcher(hash).matches())
@@ -255,7 +259,7 @@ final class AuthCalls {
 
     private HeaderResponse changePassword(AuthUserPasswordRequest request, CallScope scope) {
         Access.User user = user(request.getName(), scope);
-        String hash = hash(request.getPassword(), request.getHashedPassword());
+        String hash = hash(user.name(), request.getPassword(), request.getHashedPassword());
         return entries.submit(
                 AuthEntries.unchanged(user, new AccessCommand.PutUser(user.name(), user.roles(), hash)), scope);
     }

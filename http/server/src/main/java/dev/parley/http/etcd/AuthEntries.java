@@ -1,9 +1,12 @@
 package dev.parley.http.etcd;
 
 import com.google.protobuf.Message;
+import dev.parley.http.api.access.AccessChangeCheck;
 import dev.parley.http.etcd.EtcdFailure.Code;
 import dev.parley.http.etcd.message.HeaderResponse;
 import dev.parley.http.etcd.message.ResponseHeader;
+import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.UserName;
@@ -17,6 +20,7 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.view.Access;
 import dev.parley.store.view.Access.Family;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -66,6 +70,16 @@ record AuthEntries(StateAccess store, Headers headers) {
     }
 
     HeaderResponse submit(Command command, CallScope scope) {
+        if (command.unconditional() instanceof AccessCommand change && AccessChangeCheck.concerns(change)) {
+            try (StateView view = store.open(false, scope)) {
+                new AccessChangeCheck(view, view.position().revision(), scope.caller())
+                        .require(change, Optional.empty());
+            } catch (Problem refused) {
+                throw refused.type() == ProblemType.ACCESS_REFUSED
+                        ? EtcdFailure.of(Code.FAILED_PRECONDITION, refused.detail())
+                        : refused;
+            }
+        }
         return headers.only(store.submit(command, scope).revision());
     }
 

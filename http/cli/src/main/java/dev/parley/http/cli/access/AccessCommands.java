@@ -1,5 +1,6 @@
 package dev.parley.http.cli.access;
 
+import dev.parley.http.api.access.AccessDoubt;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -8,12 +9,14 @@ import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.VerdictCommand;
 import dev.parley.http.message.Percent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,7 +54,15 @@ public final class AccessCommands {
 
         @Override
         public final NodeAnswer put(String path, JsonNode body) {
-            return ask("PUT", path, body.toString().getBytes(StandardCharsets.UTF_8), proof());
+            String query = allowed()
+                    .map(doubt -> "?" + AccessDoubt.ALLOW + "=" + doubt.text())
+                    .orElse("");
+            return ask("PUT", path + query, body.toString().getBytes(StandardCharsets.UTF_8), proof());
+        }
+
+        /** The doubtful change on which the user insists. */
+        protected Optional<AccessDoubt> allowed() {
+            return Optional.empty();
         }
 
         /** Like {@link #saveUser}, and shows the node's warnings. */
@@ -96,6 +107,24 @@ public final class AccessCommands {
         /** What programs are told, and people. */
         protected final void tell(String name, String value, String sentence) {
             print(Endpoint.JSON.createObjectNode().put(name, value), sentence);
+        }
+    }
+
+    /** A command that saves a user, a role or an issuer. */
+    public abstract static class Saving extends Asking {
+        @Option(
+                names = "--allow",
+                converter = OneLine.class,
+                paramLabel = "<kind>",
+                description =
+                        "Make a change that would be refused: loose-claims lets CI jobs that nobody has reviewed write"
+                                + " or read secrets, and temporary-roles changes a person's roles until the next sign-in.")
+        Optional<String> allow = Optional.empty();
+
+        @Override
+        protected final Optional<AccessDoubt> allowed() {
+            return allow.map(text -> AccessDoubt.parse(text)
+                    .orElseThrow(() -> usageError("--allow must be loose-claims or temporary-roles, but was " + text)));
         }
     }
 

@@ -59,7 +59,7 @@ public final class IssuerCommands {
             name = "put",
             aliases = "set",
             description = "Creates an issuer, or replaces all of its settings. Requires the root role.")
-    static final class PutIssuer extends AccessCommands.Asking {
+    static final class PutIssuer extends AccessCommands.Saving {
         @Parameters(paramLabel = "<issuer>", description = "A name of your choice for the issuer.")
         String name = "";
 

@@ -79,7 +79,7 @@ public final class UserCommands {
     }
 
     @Command(name = "put", aliases = "set", description = "Creates a role, or replaces its permissions.")
-    static final class PutRole extends AccessCommands.Asking {
+    static final class PutRole extends AccessCommands.Saving {
         @Parameters(index = "0", paramLabel = "<role>", description = "The name of the role.")
         String name = "";
 
@@ -101,7 +101,7 @@ public final class UserCommands {
     }
 
     @Command(name = "put", aliases = "set", description = "Creates a user, or replaces the user's roles.")
-    static final class PutUser extends AccessCommands.Asking {
+    static final class PutUser extends AccessCommands.Saving {
         @Parameters(index = "0", paramLabel = "<user>", description = "The name of the user.")
         String name = "";
 

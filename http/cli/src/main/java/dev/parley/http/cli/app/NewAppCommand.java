@@ -1,6 +1,8 @@
 package dev.parley.http.cli.app;
 
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.http.api.access.AccessDoubt;
+import dev.parley.http.api.access.LooseClaims;
 import dev.parley.http.cli.access.AccessCommands;
 import dev.parley.http.cli.access.ApplicationRole;
 import dev.parley.http.cli.access.ClaimOptions;
@@ -12,7 +14,10 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
                 + " <name>-*. With --env, the user may only read the service's configuration and secrets"
                 + " for that environment, and is named <name>.<environment>. Either user may use parley run"
                 + " --max-restarting.")
-public final class NewAppCommand extends AccessCommands.Asking {
+public final class NewAppCommand extends AccessCommands.Saving {
     @Parameters(paramLabel = "<name>", description = "The name of the service.")
     String name = "";
 
@@ -71,6 +76,7 @@ public final class NewAppCommand extends AccessCommands.Asking {
         SharedNames.requireNone(name, role.name(), role.permissions());
         List<ApplicationRole> existing = ApplicationRole.allIn(readIfAllowed("/v1/access/roles"));
         requireNameFree(role, existing);
+        requireStrictClaims(role, binding);
         for (ApplicationRole other : existing) {
             role = role.without(other);
             if (other.reaches(role)) {
@@ -153,6 +159,34 @@ public final class NewAppCommand extends AccessCommands.Asking {
                     ExitCode.FAILED,
                     "the user " + role.user()
                             + " already exists with other roles; choose another name, or delete the user");
+        }
+    }
+
+    /**
+     * The node would refuse only the user, after the roles have been saved. Every role of a service may write or read secrets. Claims that the
+     * user has already are left to the node, which knows whether the role adds anything.
+     */
+    private void requireStrictClaims(ApplicationRole role, ObjectNode binding) {
+        if (binding.isEmpty() || allowed().equals(Optional.of(AccessDoubt.LOOSE_CLAIMS))) {
+            return;
+        }
+        JsonNode stored = readIfAllowed("/v1/access/users/" + Percent.encode(role.user()));
+        if (stored.path("issuer").equals(binding.path("issuer"))
+                && stored.path("claims").equals(binding.path("claims"))) {
+            return;
+        }
+        Map<String, String> wanted = new HashMap<>();
+        binding.path("claims").forEachEntry((claim, value) -> wanted.put(claim, value.asString("")));
+        String url = readIfAllowed("/v1/access/issuers/"
+                        + Percent.encodeName(binding.path("issuer").asString("")))
+                .path("url")
+                .asString("");
+        List<String> gaps = LooseClaims.warnings(role.user(), url, wanted);
+        if (!gaps.isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the user " + role.user() + " would be able to write or to read secrets. " + String.join(" ", gaps)
+                            + " To insist, add --allow " + AccessDoubt.LOOSE_CLAIMS.text() + ".");
         }
     }
 

@@ -182,7 +182,7 @@ final class PipelineCommandsTest {
     }
 
     @Test
-    void looseClaimsAreReportedAndTokensAreRevokedInBulk() throws IOException {
+    void looseClaimsAreRefusedOrReportedAndTokensAreRevokedInBulk() throws IOException {
         try (var node = new ProtectedNode(directory)) {
             Path keys = Files.writeString(directory.resolve("keys"), provider.keySet());
             node.output("admin", "issuer put ci --audience parley --keys " + keys + " --url " + provider.url());
@@ -193,8 +193,16 @@ final class PipelineCommandsTest {
             assertTrue(doctor.outputSoFar().contains("The claims of deploy"), doctor::outputSoFar);
             assertFalse(node.output("admin", "user put deploy --json --claim event_name=push" + claims)
                     .contains("warning"));
-            node.run("admin", "service new a --issuer ci --claim repository_id=7")
-                    .assertFails(ExitCode.OK, "stranger");
+            String service = "service new a --env prod --issuer ci --claim repository_id=7";
+            long revision = node.server().revision();
+            node.run("admin", service).assertFails(ExitCode.FAILED, "stranger");
+            node.run("admin", service + " --allow all").assertFails(ExitCode.USAGE, "loose-claims");
+            assertEquals(revision, node.server().revision());
+            node.output("admin", service + " --allow loose-claims");
+            node.output("admin", service);
+            node.output("admin", "config set a/test/pool 1");
+            node.output("admin", "service rename a b");
+            node.output("admin", "access can a.prod read secret b/prod/password");
 
             node.output("dev", "token new --out " + directory.resolve("leaked"));
             String kept = AccessFile.idOf(AccessFile.headers(directory.resolve("dev")));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.fixture.ProtectedNode;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.oidc.TestProvider;
 import dev.parley.store.command.IssuerCommand;
 import dev.parley.store.command.Submission;
@@ -21,7 +22,7 @@ final class PersonRolesWarningTest {
     private static final String WARNING = "next sign-in";
 
     @Test
-    void commandsThatChangeAPersonsRolesWarn(@TempDir Path directory) throws IOException {
+    void aChangeThatTheNextSignInWouldUndoMustBeAllowed(@TempDir Path directory) throws IOException {
         try (var provider = new TestProvider();
                 var node = new ProtectedNode(directory)) {
             node.output("admin", "config set shop/test/pool 1");
@@ -37,10 +38,13 @@ final class PersonRolesWarningTest {
                     .replica()
                     .submit(Submission.of(signIn).by(Submission.OPERATOR), Duration.ofSeconds(30));
 
-            for (String line : List.of("service rename shop store --plan", "user put ann developers")) {
-                String errors = warningsOf(node, line);
-                assertTrue(errors.contains(WARNING), line + ": " + errors);
-            }
+            assertTrue(warningsOf(node, "service rename shop store --plan").contains(WARNING));
+
+            node.run("admin", "user put ann app-shop developers").assertFails(ExitCode.FAILED, WARNING);
+            node.run("admin", "user put ann").assertFails(ExitCode.FAILED, "--allow temporary-roles");
+            node.output("admin", "user put ann app-shop developers --allow temporary-roles");
+            node.output("admin", "user put ann app-shop"); // no group has the role developers
+            node.output("admin", "service rename shop store --keep");
         }
     }
 

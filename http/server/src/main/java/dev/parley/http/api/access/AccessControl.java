@@ -476,10 +476,6 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         return authenticator.hash(user, password);
     }
 
-    public String hash(String password) {
-        return hash("", password);
-    }
-
     /** Whether anybody can act as this cluster's operator, with the secret from the Compose files. */
     public boolean acceptsPublishedSecret() {
         return PublishedSecret.isAdmittedBy(secrets);

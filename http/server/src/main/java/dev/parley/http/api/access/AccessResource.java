@@ -3,6 +3,7 @@ package dev.parley.http.api.access;
 import dev.parley.http.api.answer.AccessAnswers;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.cluster.peer.PublishedSecret;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
@@ -40,7 +41,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -56,6 +56,8 @@ public final class AccessResource implements Resource {
             List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, UserFields.nameInPath(name))));
     static final RouteRights NAME_RIGHTS = RouteRights.of((request, name) ->
             List.of(Need.of(RouteRights.adminVerb(request), AccessKind.ACCESS, ResourceNames.ofPath(name))));
+
+    private static final List<String> WRITE_PARAMETERS = List.of("timeout", AccessDoubt.ALLOW);
 
     private final AccessControl access;
     private final RemainingAccess remaining;
@@ -125,12 +127,28 @@ public final class AccessResource implements Resource {
                 : answer;
     }
 
+    private static Optional<AccessDoubt> allowed(ApiRequest request) {
+        return request.params(WRITE_PARAMETERS).text(AccessDoubt.ALLOW).map(text -> AccessDoubt.parse(text)
+                .orElseThrow(
+                        () -> Problem.parameter(AccessDoubt.ALLOW, "allow must be loose-claims or temporary-roles.")));
+    }
+
+    /** Saves a user, a role, an issuer or the mode. */
     static Answer write(ApiRequest request, Function<JsonObject, AccessCommand> read) {
-        Duration timeout = request.onlyTimeout();
+        Duration timeout = request.params(WRITE_PARAMETERS).timeout();
+        Optional<AccessDoubt> allowed = allowed(request);
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         AccessCommand command = JsonObject.read(request, content, read);
+        if (AccessChangeCheck.concerns(command)) {
+            try (OpenRead state = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
+                // A repeated request gets its first answer, whatever has changed since.
+                if (!companions.isAnswered(request.caller(), state.view())) {
+                    new AccessChangeCheck(state.view(), state.revision(), request.caller()).require(command, allowed);
+                }
+            }
+        }
         Bytes fingerprinted = companions
                 .idempotencyKey()
                 .flatMap(key -> withoutPassword(request, content, command, key))
@@ -193,6 +211,7 @@ public final class AccessResource implements Resource {
 
     private Answer setMode(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
+        request.onlyTimeout(); // no mode is a doubtful change that could be allowed
         return write(request, body -> {
             String wanted = body.only(List.of("mode", "force")).requiredText("mode");
             Mode mode = Stream.of(Mode.values())
@@ -200,6 +219,9 @@ public final class AccessResource implements Resource {
                     .findFirst()
                     .orElseThrow(() -> Problem.field("/mode", "mode must be off, observe or enforce."));
             request.trail().describe("set the mode of access control to " + wanted);
+            if (mode == Mode.ENFORCE && !access.enforces() && access.acceptsPublishedSecret()) {
+                throw Problem.of(ProblemType.ACCESS_REFUSED, PublishedSecret.OBJECTION_TO_ENFORCING);
+            }
             if (!body.flag("force") && mode == Mode.ENFORCE) {
                 requireOwners(request);
             }
@@ -304,17 +326,18 @@ public final class AccessResource implements Resource {
     private Answer putUser(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         String name = UserFields.nameInPath(ctx.pathParam("name"));
-        var setsRoles = new AtomicBoolean();
         Answer stored = write(request, body -> {
             body.only(List.of("roles", "password", "issuer", "claims"));
-            setsRoles.set(body.has("roles"));
             List<String> roles = UserFields.roles(body);
-            String hash = body.text("password").map(access::hash).orElse(AccessCommand.PutUser.SAME_PASSWORD);
+            String hash = body.text("password")
+                    .map(password -> access.hash(name, password))
+                    .orElse(AccessCommand.PutUser.SAME_PASSWORD);
             return UserFields.binding(body)
                     .<AccessCommand>map(binding -> new AccessCommand.PutBoundUser(name, roles, hash, binding))
                     .orElseGet(() -> new AccessCommand.PutUser(name, roles, hash));
         });
-        List<String> warnings = new ArrayList<>(UserWarnings.of(name, setsRoles.get(), request.replica()));
+        List<String> warnings =
+                new ArrayList<>(allowed(request).isPresent() ? List.of() : UserWarnings.of(name, request.replica()));
         WithdrawalAnswers.afterWrite(request, view -> remaining.afterChange(request.caller(), view, stored.tag(), name))
                 .ifPresent(warnings::addAll);
         return withWarnings(stored, warnings);

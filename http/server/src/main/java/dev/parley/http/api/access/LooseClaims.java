@@ -1,5 +1,8 @@
 package dev.parley.http.api.access;
 
+import dev.parley.store.access.AccessKind;
+import dev.parley.store.access.Permission;
+import dev.parley.store.access.Verb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +28,11 @@ public final class LooseClaims {
 
     private LooseClaims(Map<String, String> given) {
         given.forEach((name, value) -> claims.put(name.startsWith("/") ? name.substring(1) : name, value));
+    }
+
+    /** Whether jobs that nobody has reviewed must not have this permission. They may read, as a pull request's plan does. */
+    public static boolean isHarmful(Permission permission) {
+        return permission.verb() != Verb.READ || permission.kind() == AccessKind.SECRET;
     }
 
     /** A self-hosted server can have any URL, so it is also recognised by the names of its claims. */
@@ -57,8 +65,7 @@ public final class LooseClaims {
                 || subject().contains(":environment:")
                 || value("workflow_ref").matches(".*@refs/(heads|tags)/.*");
         if (has("event_name") ? !GITHUB_TRUSTED_EVENTS.contains(value("event_name")) : !isOneJob) {
-            gaps.add("jobs that a stranger's pull request or comment can start. Unless that is intended, require the"
-                    + " claim event_name=push.");
+            gaps.add("jobs that a stranger's pull request or comment can start. Require the claim event_name=push.");
         } else if (!isOneJob
                 && !has("ref")
                 && !subject().contains(":ref:")
@@ -77,8 +84,8 @@ public final class LooseClaims {
         }
         boolean isProtected = value("environment_protected").equals("true");
         if (has("pipeline_source") ? !GITLAB_TRUSTED_SOURCES.contains(value("pipeline_source")) : !isProtected) {
-            gaps.add("pipelines of merge requests, whose source branch can have any name. Unless that is intended,"
-                    + " require the claim pipeline_source=push.");
+            gaps.add(
+                    "pipelines of merge requests, whose source branch can have any name. Require the claim pipeline_source=push.");
         } else if (!isProtected
                 && !has("ref", "ref_path")
                 && !subject().contains(":ref:")

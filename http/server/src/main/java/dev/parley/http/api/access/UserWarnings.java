@@ -7,12 +7,12 @@ import dev.parley.store.view.Access;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds what probably does not work as the author of a user meant. */
+/** Advises on claims that {@link AccessChangeCheck} lets pass, such as those of a user who only reads. */
 final class UserWarnings {
     private UserWarnings() {}
 
     /** The user is saved by now, so a node without a view only loses the warning. */
-    static List<String> of(String name, boolean setsRoles, Replica replica) {
+    static List<String> of(String name, Replica replica) {
         Optional<StateView> newest = replica.view();
         if (newest.isEmpty()) {
             return List.of();
@@ -22,11 +22,6 @@ final class UserWarnings {
             return switch (Access.user(view, name, revision)
                     .map(Access.User::binding)
                     .orElseGet(UserBinding.Local::new)) {
-                case UserBinding.Person person
-                when setsRoles ->
-                    List.of("The next sign-in of " + name + " replaces these roles with those that the issuer "
-                            + person.issuer() + " maps to the person's groups. For a lasting change, edit the groups"
-                            + " at the provider, or the issuer's mapping of groups to roles.");
                 case UserBinding.Workload workload ->
                     Access.issuer(view, workload.issuer(), revision)
                             .map(issuer ->

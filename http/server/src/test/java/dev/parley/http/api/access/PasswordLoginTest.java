@@ -133,6 +133,9 @@ final class PasswordLoginTest {
         String rotated = enforced.token("patroni", ofService);
         String ofOtherUser = enforced.token("ann", session);
 
+        setPassword("first");
+        assertEquals(200, status(session), "the same password is no change");
+
         try (Socket watch = enforced.server().connect()) {
             watch.getOutputStream()
                     .write(("GET /v1/watch?key=a HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n" + copy

@@ -170,11 +170,13 @@ final class SignInTest {
     }
 
     @Test
-    void editingAPersonsRolesWarnsThatTheNextSignInUndoesIt() {
+    void aChangeOfRolesThatTheNextSignInUndoesMustBeAllowed() {
         bearer(cluster.signIn(ANN));
         for (String roles : List.of("{\"roles\":[]}", "{\"roles\":[\"editor\",\"root\"]}")) {
-            HttpReply person = cluster.asRoot("PUT", "/v1/access/users/ann@corp.example", roles);
-            assertTrue(person.json().path("warnings").path(0).asString("").contains("issuer corp"), person::body);
+            HttpReply person = cluster.sendAsRoot("PUT", "/v1/access/users/ann@corp.example", roles);
+            assertEquals(409, person.status(), person::body);
+            assertEquals("temporary-roles", person.json().path("allow").asString(""));
+            cluster.asRoot("PUT", "/v1/access/users/ann@corp.example?allow=temporary-roles", roles);
             assertFalse(cluster.asRoot("PUT", "/v1/access/users/local", roles)
                     .json()
                     .has("warnings"));

@@ -14,6 +14,12 @@ public final class PublishedSecret {
             "for anything but a trial, replace the secret, as docs/operating/security.md describes under \"Exchanging"
                     + " the cluster's secret\"; give a new cluster its own PARLEY_CLUSTER_SECRET";
 
+    /** Why such a node does not begin to enforce access control. */
+    public static final String OBJECTION_TO_ENFORCING =
+            "Access control would protect nothing, because this node " + FINDING
+                    + ". Start a new cluster with its own PARLEY_CLUSTER_SECRET, or replace the secret as"
+                    + " docs/operating/security.md describes.";
+
     private static final String SECRET = "a-secret-for-trying-out-only";
 
     private PublishedSecret() {}
