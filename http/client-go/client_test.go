@@ -75,6 +75,20 @@ func TestBadSettingsAreRefusedWithoutQuotingSecrets(t *testing.T) {
 	}
 }
 
+func TestACAFileOrACertificateMakesHTTPSTheDefaultScheme(t *testing.T) {
+	given := []string{"a:1", "http://b:1"}
+	for want, settings := range map[string]Settings{
+		"[http://a:1 http://b:1]":  {Endpoints: given},
+		"[https://a:1 http://b:1]": {Endpoints: given, CAFile: "ca.pem"},
+		"[https://127.0.0.1:7070]": {CertificateFile: "client.pem"},
+	} {
+		resolved, _ := settings.resolve() // The files are missing, which is noticed after the endpoints are resolved.
+		if got := fmt.Sprint(resolved.Endpoints); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
 // asPowerShellSaves converts ASCII to UTF-16LE with a byte order mark.
 func asPowerShellSaves(ascii string) string {
 	return "\xff\xfe" + strings.Join(strings.Split(ascii, ""), "\x00") + "\x00"

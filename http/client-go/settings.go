@@ -14,7 +14,8 @@ import (
 
 // Settings say how a client finds the nodes and proves who it is. The zero value reaches a node on this machine.
 type Settings struct {
-	// Endpoints are the URLs of the nodes. An address without a scheme means http. The default is 127.0.0.1:7070.
+	// Endpoints are the URLs of the nodes. The default is 127.0.0.1:7070. An address without a scheme means https if
+	// CAFile or CertificateFile is set, and otherwise http.
 	Endpoints []string
 
 	// AccessFile holds the token that "parley service new" writes, or a JWT. It is read for each request.
@@ -69,9 +70,13 @@ func (s Settings) resolve() (Settings, error) {
 	if len(addresses) == 0 {
 		addresses = []string{"127.0.0.1:7070"}
 	}
+	scheme := "http"
+	if s.CAFile != "" || s.CertificateFile != "" {
+		scheme = "https"
+	}
 	s.Endpoints = nil
 	for i, address := range addresses {
-		endpoint, ok := parseEndpoint(address)
+		endpoint, ok := parseEndpoint(address, scheme)
 		if !ok { // The address is not quoted, because it may contain a password.
 			return s, fmt.Errorf("endpoint %d must be a URL such as https://10.0.0.1:7070", i+1)
 		}
@@ -98,10 +103,10 @@ func (s Settings) name() string {
 	return name
 }
 
-func parseEndpoint(address string) (endpoint string, ok bool) {
+func parseEndpoint(address, defaultScheme string) (endpoint string, ok bool) {
 	address = strings.TrimSpace(address)
 	if !strings.Contains(address, "://") {
-		address = "http://" + address
+		address = defaultScheme + "://" + address
 	}
 	u, err := url.Parse(address)
 	if err != nil || u.Hostname() == "" || u.User != nil || strings.ContainsAny(address, "?#") {

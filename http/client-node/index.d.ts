@@ -2,7 +2,10 @@
 // All durations are in milliseconds. Revisions and fencing tokens have 64 bits, and are therefore bigints.
 
 export interface ClientOptions {
-  /** The nodes of one cluster. The default is `PARLEY_ENDPOINT`, or else `http://127.0.0.1:7070`. */
+  /**
+   * The nodes of one cluster. The default is `PARLEY_ENDPOINT`, or else `127.0.0.1:7070`. An address without a scheme
+   * means `https` if there is a CA file or a certificate, and otherwise `http`.
+   */
   endpoints?: readonly string[];
   /** A file with the token, which is read for each request. The default is `PARLEY_ACCESS_FILE`. */
   accessFile?: string;

@@ -31,24 +31,26 @@ function resolveSettings(options, env) {
   const labels = [...new Map(given.map((label) => [label.split("=")[0], label])).values()];
   if (!labels.every((label) => LABEL.test(label)))
     throw new TypeError(`a label and its value must each be ${NAME_RULE}`);
+  const caFile = options.caFile ?? env.PARLEY_CA_FILE;
+  const certificateFile = options.certificateFile ?? env.PARLEY_CERTIFICATE_FILE;
   return {
-    endpoints: endpoints.map(parseEndpoint),
+    endpoints: endpoints.map((text) => parseEndpoint(text, caFile || certificateFile ? "https" : "http")),
     name,
     identity: [name, ...labels].join(","),
     // The cluster recognises a repeated write only for a limited time.
     timeout: checkDuration("timeout", options.timeout ?? 30_000, 1000, 120_000),
     accessFile: options.accessFile ?? env.PARLEY_ACCESS_FILE,
-    caFile: options.caFile ?? env.PARLEY_CA_FILE,
-    certificateFile: options.certificateFile ?? env.PARLEY_CERTIFICATE_FILE,
+    caFile,
+    certificateFile,
     certificateKeyFile: options.certificateKeyFile ?? env.PARLEY_CERTIFICATE_KEY_FILE,
     certificatePasswordFile: options.certificatePasswordFile ?? env.PARLEY_CERTIFICATE_PASSWORD_FILE,
   };
 }
 
-/** @param {string} text */
-function parseEndpoint(text) {
+/** @type {(text: string, defaultScheme: string) => URL} */
+function parseEndpoint(text, defaultScheme) {
   if (text.includes("@")) throw new TypeError("an endpoint must not contain credentials; use PARLEY_ACCESS_FILE");
-  const url = URL.parse(text.includes("://") ? text.trim() : `http://${text.trim()}`);
+  const url = URL.parse(text.includes("://") ? text.trim() : `${defaultScheme}://${text.trim()}`);
   if (url && /^https?:$/.test(url.protocol)) return url;
   throw new TypeError(`an endpoint must be a URL such as http://127.0.0.1:7070, but is "${text}"`);
 }

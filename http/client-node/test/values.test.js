@@ -94,3 +94,11 @@ it("options override the variables, and wrong settings are refused", () => {
     ({ message }) => !/hunter2/.test(message),
   );
 });
+
+it("makes https the default scheme if there is a CA file or a certificate", () => {
+  const endpoints = ["a:1", "http://b:1"];
+  const origins = (options, env) => resolveSettings(options, env).endpoints.map((url) => url.origin);
+  assert.deepEqual(origins({ endpoints }, { PARLEY_CA_FILE: "" }), ["http://a:1", "http://b:1"]);
+  assert.deepEqual(origins({ endpoints, caFile: "ca.pem" }, {}), ["https://a:1", "http://b:1"]);
+  assert.deepEqual(origins({}, { PARLEY_CERTIFICATE_FILE: "client.pem" }), ["https://127.0.0.1:7070"]);
+});

@@ -187,6 +187,20 @@ def test_a_malformed_endpoint_is_refused(endpoint):
     assert SECRET not in str(raised.value)
 
 
+@pytest.mark.parametrize("variable", ["PARLEY_CA_FILE", "PARLEY_CERTIFICATE_FILE"])
+def test_a_ca_file_or_a_certificate_makes_https_the_default_scheme(node, variable, monkeypatch):
+    address = node.url.removeprefix("http://")
+    node.script(WRITTEN)
+    with parley.Client(address) as client:
+        assert client.keys.put("a", "1") == 5
+    monkeypatch.setenv(variable, "missing.pem")
+    with parley.Client(node.url) as client:
+        assert client.keys.put("a", "1") == 5
+    with parley.Client(address, timeout=1) as client, pytest.raises(Exception, match="cannot load the certificates"):
+        client.keys.put("a", "1")
+    assert len(node.requests) == 2
+
+
 def test_trusts_only_the_current_ca_file_and_presents_a_certificate(tmp_path, monkeypatch):
     for name in ("node", "stranger"):
         command = f"openssl req -x509 -newkey ed25519 -nodes -subj /CN={name} -keyout {name}.key -out {name}.pem"

@@ -244,6 +244,12 @@ def wrong_ca(trial: Trial) -> None:
     mentions(adapter.fails("bind", **trial.binding(timeout=10)), "certificat")
 
 
+def default_scheme(trial: Trial) -> None:
+    """The nodes require TLS, so an address without a scheme works only if the CA file has made it https."""
+    addresses = ",".join(url.removeprefix("https://") for url in trial.cluster.endpoints)
+    trial.bound(FIRST, PARLEY_ENDPOINT=addresses)
+
+
 def wrong_profile(trial: Trial) -> None:
     trial.cluster.call("PUT", f"/v1/config/{trial.app}/_base/db/pool", 5)
     adapter = trial.adapter()
@@ -313,6 +319,7 @@ CASES = (
     spellings,
     keys,
     long_list,
+    default_scheme,
     wrong_token,
     wrong_profile,
     wrong_type,

@@ -44,7 +44,8 @@ class Client:
         if not 1 <= timeout <= 120:
             raise ValueError(f"the timeout must be 1 to 120 seconds, not {timeout}")
         credentials = Credentials(access_file, ca_file)
-        self._cluster = Cluster(parse_endpoints(endpoints), credentials, identify(name, labels), timeout)
+        nodes = parse_endpoints(endpoints, credentials.default_scheme())
+        self._cluster = Cluster(nodes, credentials, identify(name, labels), timeout)
         self._open: weakref.WeakSet[Binding[Any] | Watch | Lock] = weakref.WeakSet()
         self._tasks: weakref.WeakSet[Task] = weakref.WeakSet()
         self.config = Config(self._cluster)

@@ -24,13 +24,13 @@ def check_name(what: str, name: str) -> str:
     return name
 
 
-def parse_endpoints(given: str | Sequence[str] | None) -> list[SplitResult]:
-    given = given or os.environ.get("PARLEY_ENDPOINT", "").strip() or "http://127.0.0.1:7070"
+def parse_endpoints(given: str | Sequence[str] | None, default_scheme: str) -> list[SplitResult]:
+    given = given or os.environ.get("PARLEY_ENDPOINT", "").strip() or "127.0.0.1:7070"
     nodes: list[SplitResult] = []
     for text in given.split(",") if isinstance(given, str) else given:
         url = text.strip().rstrip("/")
         try:
-            node = urlsplit(url if "://" in url else f"http://{url}")
+            node = urlsplit(url if "://" in url else f"{default_scheme}://{url}")
             valid = node.scheme in ("http", "https") and (node.hostname or "").encode("idna") and node.port != 0
         except ValueError:
             valid = False
@@ -82,6 +82,9 @@ class Credentials:
         self._key = _file(None, "PARLEY_CERTIFICATE_KEY_FILE")
         self._password = _file(None, "PARLEY_CERTIFICATE_PASSWORD_FILE")
         self._tls: tuple[object, ssl.SSLContext] | None = None
+
+    def default_scheme(self) -> str:
+        return "https" if self._ca or self._certificate else "http"
 
     def headers(self) -> dict[str, str]:
         if self._access is None:
