@@ -63,6 +63,9 @@ final class RecordSamples {
             "LedgerEntry.sequence",
             41L);
 
+    /** The levels of added numbers that have no {@link Tagged}, because their records follow each other without room for a tail. */
+    private static final Map<String, Integer> UNTAGGED_LEVELS = Map.of("ChatMessage.key", 26);
+
     interface Encoding {
         String of(RecordSamples samples) throws ReflectiveOperationException;
     }
@@ -125,6 +128,9 @@ final class RecordSamples {
     private Object value(Type type, String path, String field) throws ReflectiveOperationException {
         if (type instanceof ParameterizedType generic) {
             return container(generic, path, field);
+        }
+        if (UNTAGGED_LEVELS.getOrDefault(field, 0) > formatLevel) {
+            return 0L;
         }
         if (FIXED_VALUES.containsKey(field)) {
             return FIXED_VALUES.get(field);

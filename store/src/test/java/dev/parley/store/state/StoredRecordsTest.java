@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.parley.store.chat.Coverage;
+import dev.parley.store.chat.PostKeys;
 import dev.parley.store.chat.RoomState;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.CommandCodec;
@@ -66,7 +67,7 @@ final class StoredRecordsTest {
     private static final List<String> WRITERS = List.of("""
             canary.PauseCause.excuse canary.PauseCause.store canary.QueryCoverage.store canary.TargetMarks.store
             chat.ChatHistory.cellOf chat.ChatJournal.frame chat.ChatMessage.encode chat.Erasure.encode chat.MessageKeys.of
-            chat.RoomState.encode
+            chat.RoomState.encode chat.KeyIndex.entryOf chat.KeyIndex.versionOf backup.continuous.ChatSegmentPage.encode
             config.ArchiveSeries.store config.ChangeReservation.replaceAll config.ConfigArchive.store config.ConfigArchive$Surplus.encode
             config.ConfigHistoryItem$RolloutStep.encode config.ConfigHistoryItem$Write.encode
             data.LedgerEntry.content data.LockName.grantKey data.RevisionRecord.encode data.SystemKeys.putNumber data.VersionCodec.encode
@@ -93,6 +94,7 @@ final class StoredRecordsTest {
     private static final Set<String> WITHOUT_WRITER = Set.of(
             // Parts of the samples
             "chat.ChatEntry",
+            "chat.PostKeys",
             "command.EntryCodec",
             "command.OutcomeCodec",
             "data.RecordTail",
@@ -108,6 +110,7 @@ final class StoredRecordsTest {
             "backup.LedgerSnapshot",
             // Not stored
             "access.PermissionText",
+            "chat.ChatFeed",
             "rollout.Audience");
 
     private static final Set<Class<?>> FILLED_CLASSES = Set.of(Coverage.class, Optional.class, StateMap.class);
@@ -118,6 +121,7 @@ final class StoredRecordsTest {
     void everyKindOfRecordHasItsPinnedBytes() throws IOException, ReflectiveOperationException {
         addLogAndJournal();
         addNames();
+        add("PostKeys.of", samples -> Long.toHexString(PostKeys.of("service", "ann", "k-1")));
         for (String writer : WRITERS) {
             addWriter(writer);
         }
@@ -273,6 +277,7 @@ final class StoredRecordsTest {
             case Bytes bytes -> written.add(hex(bytes));
             case byte[] bytes -> written.add(hex(Bytes.wrap(bytes)));
             case Key key -> written.add(hex(key.bytes()));
+            case Version version -> written.add(hex(VersionCodec.encode(version)));
             case null, default -> {}
         }
         arguments.stream()
