@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The machine makes one <em>attempt</em> at a time, a list of steps that give the program one configuration. Reads that arrive during an
  * attempt wait, and only the newest of them is handled. A configuration whose steps all succeed becomes the <em>working</em> one. A
  * configuration that fails is rejected, and a second attempt restores the working one, or at the start the cached one. If that attempt
- * fails too, {@code run} exits.
+ * fails too, {@code run} exits. With {@code --once}, a failed start has no second attempt.
  *
  * <p>While the working configuration has values of an unfinished roll-out, it is <em>on trial</em>: every tick probes the program, and each
  * probe that passes confirms it again. If it fails then, the stable configuration is restored. Verdicts are about whole configurations,
@@ -120,6 +120,9 @@ final class RunStateMachine {
 
     /** The read that could not be installed through no fault of its own. Each tick tries it again. */
     private @Nullable ProgramConfig blocked;
+
+    /** The exit code of a first start that failed. If the program turns out to be a job, a second start must not hide that failure. */
+    private int firstExitCode = ExitCode.OK;
 
     RunStateMachine(UpdateMode mode, boolean followsChanges, boolean takesTurns, Optional<ProgramConfig> cached) {
         this.mode = mode;
@@ -434,8 +437,11 @@ final class RunStateMachine {
         } else if (isFirstStart && ended.exitCode() == ExitCode.OK) {
             // A short job that has done its work.
             complete(current);
-            actions.add(new ExitRun(ExitCode.OK));
+            actions.add(new ExitRun(firstExitCode));
         } else {
+            if (isFirstStart) {
+                firstExitCode = ended.exitCode();
+            }
             fail(current, ended.reason(), step, Optional.of(ended.exitCode()));
         }
     }
@@ -456,10 +462,14 @@ final class RunStateMachine {
         }
     }
 
-    /** Without a cache, a failed first start is never followed by a second one, so that no job runs twice. */
+    /** Only a server with a cache gets a second start, so that no job runs twice, or with other values than it was meant to. */
+    private boolean mayStartAgain() {
+        return followsChanges && cached.isPresent();
+    }
+
     private void failCanaryStart(ProgramConfig config, String reason, ExitRun exit) {
         reject(config, reason);
-        if (cached.isPresent()) {
+        if (mayStartAgain()) {
             log("starting with the stable configuration");
             begin(Purpose.FIRST_START, config.stable(), STOP, CHECK, INSTALL, START, VERIFY);
         } else {
@@ -474,7 +484,7 @@ final class RunStateMachine {
     }
 
     private void recover(RunStep failedStep, boolean isProgramRunning, ExitRun exit) {
-        if (former().isEmpty()) {
+        if (working == null && !mayStartAgain()) {
             actions.add(exit);
         } else if (working == null) {
             log("starting from the cache, with " + cached.orElseThrow());

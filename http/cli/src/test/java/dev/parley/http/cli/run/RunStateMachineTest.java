@@ -80,6 +80,8 @@ final class RunStateMachineTest {
         a short job has worked               |       | 2=a, VERIFY:exit0 | CHECK2 INSTALL2 START2 VERIFY2 save2 +2 exit0
         a failure without a cache            |       | 2=a,x VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -2 exit3
         a failure with a cache               | 1=a,x | 2=a,y VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -2 STOP1 CHECK1 INSTALL1 START1 VERIFY1
+        a second start hides no job's failure | 1=a,x | 2=a,y VERIFY:exit3 VERIFY:exit0 | CHECK2 INSTALL2 START2 VERIFY2 -2 STOP1 CHECK1 INSTALL1 START1 VERIFY1 exit3
+        a job may work during an outage      | 1=a,x | unreachable VERIFY:exit0 | CHECK1 INSTALL1 START1 VERIFY1 exit0
         the cached one fails too             | 1=a,x | 2=a,y CHECK:fails CHECK:fails | CHECK2 -2 STOP1 CHECK1 exit1
         an unchanged one is not to blame     | 1=a,x | 2=a1,x VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 exit3
         no node and no cache                 |       | unreachable | exit69
@@ -227,6 +229,19 @@ final class RunStateMachineTest {
     void onceIsACanaryForAsLongAsItsValuesAreCurrent(String name, String events, String expected) {
         var machine = new RunStateMachine(UpdateMode.RESTART, false, false, Optional.empty());
         play(machine, "2=a,y#");
+
+        assertEquals(expected, play(machine, events));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        the job fails            | 2=a,y VERIFY:exit3  | CHECK2 INSTALL2 START2 VERIFY2 -2 exit3
+        it fails as a canary     | 2=a,y# VERIFY:exit3 | CHECK2 INSTALL2 START2 VERIFY2 -2 exit3
+        its check fails          | 2=a,y CHECK:fails   | CHECK2 -2 exit1
+        the cluster is not there | unreachable         | CHECK1 INSTALL1 START1 VERIFY1 leave
+        """)
+    void onceUsesTheCacheOnlyInAnOutage(String name, String events, String expected) {
+        var machine = new RunStateMachine(UpdateMode.RESTART, false, false, Optional.of(config("1=a,x")));
 
         assertEquals(expected, play(machine, events));
     }
