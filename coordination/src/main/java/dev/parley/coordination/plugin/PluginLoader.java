@@ -37,6 +37,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>This class reads the files in {@code META-INF/services} itself, because {@link java.util.ServiceLoader} silently ignores a damaged JAR,
  * does not say which JAR a failure came from, and does not promise to continue after one.
+ *
+ * <p>Plug-ins are optional, except for validators: without one, the node would accept what it forbids. A {@link MissingValidator} therefore
+ * takes the place of a validator that fails to load, and of a file that may contain one.
  */
 final class PluginLoader {
     private static final Logger LOG = LoggerFactory.getLogger(PluginLoader.class);
@@ -49,6 +52,15 @@ final class PluginLoader {
     private final List<PluginStatus> statuses = new ArrayList<>();
 
     private record Provider(String service, String className) {}
+
+    private record MissingValidator(Path file) implements ConfigValidator {
+        @Override
+        public Optional<String> reasonAgainst(String path, String json) {
+            return Optional.of(
+                    "The value cannot be validated, because a node could not load the plug-in " + file
+                            + ". Repair or remove that file, and restart the node; parley doctor names the node and the cause.");
+        }
+    }
 
     /** The JAR that declares each provider. */
     private final Map<Provider, Path> providers = new LinkedHashMap<>();
@@ -66,6 +78,7 @@ final class PluginLoader {
                 classPath.add(jar.toUri().toURL());
             } catch (IOException failure) {
                 failed(jar, Optional.empty(), "the file is not a readable JAR: " + failure);
+                validators.add(new MissingValidator(jar));
             }
         }
         var loader = new URLClassLoader("plugins", classPath.toArray(URL[]::new), PluginLoader.class.getClassLoader());
@@ -80,6 +93,7 @@ final class PluginLoader {
                     .toList();
         } catch (IOException | UncheckedIOException failure) {
             failed(directory, Optional.empty(), "the directory cannot be listed: " + failure);
+            validators.add(new MissingValidator(directory));
             return List.of();
         }
     }
@@ -125,6 +139,10 @@ final class PluginLoader {
                     .log("loaded a plug-in");
         } catch (IllegalStateException failure) {
             failed(jar, className, String.valueOf(failure.getMessage()));
+            // The name of the interface may be what is wrong.
+            if (provider.service().contains("Validator")) {
+                validators.add(new MissingValidator(jar));
+            }
         }
     }
 
@@ -184,6 +202,6 @@ final class PluginLoader {
                 .addKeyValue("file", file)
                 .addKeyValue("class", className.orElse(""))
                 .addKeyValue("reason", error)
-                .log("could not load a plug-in; the node runs without it");
+                .log("could not load a plug-in");
     }
 }

@@ -121,12 +121,44 @@ class PluginLoaderTest {
     void aBrokenClassIsReportedWithItsCause(String name, String cause) throws IOException {
         jar("bad.jar", Map.of(FACTORY, "Samples$" + name), "Samples$Base", "Samples$" + name);
         assertOnlyBadJarFails(cause);
+        assertEquals(List.of(), objections(directory));
+    }
+
+    private static List<String> objections(Path plugins) {
+        return Plugins.load(plugins).validators().stream()
+                .flatMap(validator -> validator.reasonAgainst("a", "1").stream())
+                .toList();
+    }
+
+    private static void assertRejectsValues(Path plugins, String file) {
+        List<String> objections = objections(plugins);
+        assertTrue(objections.size() == 1 && objections.getFirst().contains(file), objections::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dev.parley.coordination.config.ConfigValidator, no JAR contains the class",
+        "dev.parley.ConfigValidator, names no extension point"
+    })
+    void aValidatorThatIsNotLoadedRejectsEveryValue(String service, String cause) throws IOException {
+        jar("bad.jar", Map.of(service, "Samples$Rule"));
+        assertOnlyBadJarFails(cause);
+        assertRejectsValues(directory, "bad.jar");
+    }
+
+    @Test
+    void aSecondVersionOfAValidatorLeavesTheDecisionToTheFirst() throws IOException {
+        for (String name : List.of("v1.jar", "v2.jar")) {
+            jar(name, Map.of(ConfigValidator.class.getName(), "Samples$Rule"), "Samples$Rule", "Samples$Library");
+        }
+        assertEquals(List.of("from the library"), objections(directory));
     }
 
     @Test
     void aBrokenJarIsReportedWithItsCause() throws IOException {
         Files.writeString(directory.resolve("bad.jar"), "half a download");
         assertOnlyBadJarFails("not a readable JAR");
+        assertRejectsValues(directory, "bad.jar");
     }
 
     @Test
@@ -144,6 +176,7 @@ class PluginLoaderTest {
     @Test
     void aMissingDirectoryIsReported() {
         assertEquals(1, Plugins.load(directory.resolve("mistyped")).failures());
+        assertRejectsValues(directory.resolve("mistyped"), "mistyped");
     }
 
     @Test
