@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class InterruptedToolsTest {
 
     private static final ReleasedDataFixture RELEASE = ReleasedDataFixture.of("cdb01ceb");
-    private static final RevisionFloor FLOOR = new RevisionFloor(0, 1_800_000_000_000L);
+    private static final RevisionFloor FLOOR = new RevisionFloor(1_000_000, 1_800_000_000_000L);
 
     @TempDir
     Path directory;

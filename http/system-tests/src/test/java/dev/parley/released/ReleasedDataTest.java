@@ -138,8 +138,7 @@ final class ReleasedDataTest {
     void theBackupIsRestoredWholeIntoANewCluster(ReleasedDataFixture release) {
         Path backup = directory.resolve("backup");
         release.unpackBackup(backup);
-        JsonNode result =
-                ReleasedDataClient.parse(parley("restore " + backup + " --json --cluster.id restored --data " + data));
+        JsonNode result = ReleasedDataClient.parse(parley("restore " + backup + " --json" + restoreOptions()));
         ReleasedDataAnswers answers = release.restoredAnswers()
                 .withJump(
                         result.path("restored_revision").asLong(),
@@ -158,7 +157,7 @@ final class ReleasedDataTest {
     @ValueSource(strings = {"cdb01ceb", "d2b292a0", "d8884408", "1ddae56f", "157ce3aa", "7f7f2fdb", "c8ef7c8a"})
     void aContinuousBackupIsRestoredWithItsLogEntries(String name) {
         ReleasedDataFixture release = ReleasedDataFixture.of(name);
-        parley("restore " + release.folder().resolve("continuous") + " --cluster.id restored --data " + data);
+        parley("restore " + release.folder().resolve("continuous") + restoreOptions());
         assertEquals("turquoise", start(release).send("GET", "/v1/kv/colour").body());
     }
 
@@ -168,7 +167,12 @@ final class ReleasedDataTest {
     void anEncryptedBackupIsRestored(String release) {
         Path folder = ReleasedDataFixture.of(release).folder();
         parley("restore " + folder.resolve("encrypted.backup") + " --key-file " + folder.resolve("encrypted.key")
-                + " --cluster.id restored --data " + data);
+                + restoreOptions());
+    }
+
+    /** Without --above, a restore would depend on the clock of the machine that took the backup. */
+    private String restoreOptions() {
+        return " --cluster.id restored --above 1000000 --data " + data;
     }
 
     /** The lines that the release wrote must still match the hashes that it put into the ledger. */

@@ -5,6 +5,7 @@ import dev.parley.store.data.SystemKeys;
 import dev.parley.store.proof.RevisionGap;
 import dev.parley.store.view.ClusterState;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Chooses the revision at which a restored or recovered cluster continues. Fencing tokens and lease ids are revisions, so that revision
@@ -40,7 +41,16 @@ public record RevisionFloor(long above, long nowMillis) {
      * @param to the first revision of the new history
      * @param mayRepeat whether neither the clock nor the operator has bounded the revisions of the lost history
      */
-    public record Jump(long from, long to, boolean mayRepeat) {}
+    public record Jump(long from, long to, boolean mayRepeat) {
+        /** Why a cluster that replaces another one must not make this jump; empty if it may. */
+        public Optional<String> objection() {
+            return mayRepeat
+                    ? Optional.of("this machine's clock is behind the data, so revisions and fencing tokens could be"
+                            + " used twice. Correct the clock, or pass the highest revision or fencing token that a client"
+                            + " may have seen as --above, which must be at least " + Math.max(1, from))
+                    : Optional.empty();
+        }
+    }
 
     public Jump jumpFrom(MapView state) {
         long newest = ClusterState.revision(state);

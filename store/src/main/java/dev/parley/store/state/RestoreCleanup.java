@@ -68,11 +68,10 @@ public final class RestoreCleanup {
             SystemKeys.CAUSES,
             SystemKeys.EVENT_RING,
             SystemKeys.EVENTS,
-            SystemKeys.LOGINS,
-            SystemKeys.HOOK_RESULTS,
-            SystemKeys.HOOK_BACKLOGS,
-            SystemKeys.HOOKS_MISSED,
-            SystemKeys.HOOKS_TOLD);
+            SystemKeys.LOGINS);
+
+    private static final List<Bytes> HOOK_CELLS =
+            List.of(SystemKeys.HOOK_RESULTS, SystemKeys.HOOK_BACKLOGS, SystemKeys.HOOKS_MISSED, SystemKeys.HOOKS_TOLD);
 
     private RestoreCleanup() {}
 
@@ -93,29 +92,36 @@ public final class RestoreCleanup {
         ConfigProposals.pending(map).forEach(id -> RolloutPart.removeAll(map, id));
         Holdings.PENDING_PROPOSALS.clear(map);
         DROPPED_CELLS.forEach(prefix -> removeCells(map, prefix));
+        HOOK_CELLS.forEach(prefix -> removeCells(map, prefix));
         List<Leases.Lease> leases = new ArrayList<>();
         Leases.visit(map, leases::add);
         leases.forEach(lease -> Leases.put(map, lease.withLeft(lease.ttl())));
-        if (isCopy) {
-            // The workers belong to the original cluster, so the copy must not ask them to stop.
-            removeCells(map, SystemKeys.WORKERS);
-            removeCells(map, SystemKeys.WORKERS_BY_LEASE);
-        }
         RevisionJump.commit(map, new RevisionGap(ClusterState.revision(map), revision), NODE, hashing -> {
             List<Change> changes = new ArrayList<>(RolloutHandler.endAll(hashing, before, revision));
             DROPPED.forEach(dropped -> removeKeys(hashing, dropped, before, revision, changes));
             if (isCopy) {
-                removeHooks(hashing, before, revision, changes);
-                stopProcesses(hashing, before, revision, changes);
+                changes.addAll(silenceCopy(hashing, before, revision));
             }
             return changes;
         });
+    }
+
+    /** Deletes the hooks and stops the processes, as a part of a {@link RevisionJump}, and returns those changes. */
+    public static List<Change> silenceCopy(StateMap map, long before, long revision) {
+        // The workers belong to the original cluster, so the copy must not ask them to stop.
+        removeCells(map, SystemKeys.WORKERS);
+        removeCells(map, SystemKeys.WORKERS_BY_LEASE);
+        List<Change> changes = new ArrayList<>();
+        removeHooks(map, before, revision, changes);
+        stopProcesses(map, before, revision, changes);
+        return changes;
     }
 
     private static void removeHooks(StateMap map, long before, long revision, List<Change> changes) {
         removeKeys(map, new Dropped(Keyspace.HOOK, KeyRange.ALL), before, revision, changes);
         removeCells(map, SystemKeys.owner(AccessKind.HOOK.text(), ""));
         map.removeCell(SystemKeys.HOOK_COUNT);
+        HOOK_CELLS.forEach(prefix -> removeCells(map, prefix));
     }
 
     private static void stopProcesses(StateMap map, long before, long revision, List<Change> changes) {

@@ -45,6 +45,12 @@ public final class RecoverCommand extends PrintingCommand {
                     + " later ones are dropped. The command refuses an entry that it can apply.")
     Optional<Long> beforeEntry = Optional.empty();
 
+    @Option(
+            names = "--copy",
+            description = "Rehearse on a copy of the data directory. The cluster gets a new id, its hooks are deleted"
+                    + " and its processes are stopped, so that it can run alongside the original.")
+    boolean isCopy;
+
     @Mixin
     AboveOption above = new AboveOption();
 
@@ -58,9 +64,10 @@ public final class RecoverCommand extends PrintingCommand {
         }
         try {
             NodeEnvironment environment = NodeEnvironment.real();
-            var recovered = SurvivorRecovery.run(data, above.floor(environment), haltingEntry, environment);
+            var recovered = SurvivorRecovery.run(data, above.floor(environment), haltingEntry, isCopy, environment);
             ObjectNode result = Endpoint.JSON
                     .createObjectNode()
+                    .put("cluster", recovered.cluster())
                     .put("log", recovered.log().toString())
                     .put("former_log", recovered.former().toString())
                     .put("applied_index", recovered.appliedIndex())
@@ -71,14 +78,13 @@ public final class RecoverCommand extends PrintingCommand {
             recovered.dropped().ifPresent(dropped -> result.put("first_dropped_entry", dropped.first())
                     .put("last_dropped_entry", dropped.last())
                     .put("failure", dropped.failure()));
-            AboveOption.warning(recovered.jump()).ifPresent(warning -> warn(result, warning));
             print(result, describe(recovered));
         } catch (StartFailure failure) {
             throw new CommandFailure(ExitCode.FAILED, failure.getMessage());
         }
     }
 
-    private static List<String> describe(SurvivorRecovery.Recovered recovered) {
+    private List<String> describe(SurvivorRecovery.Recovered recovered) {
         List<String> lines = new ArrayList<>();
         recovered.dropped().ifPresent(dropped -> {
             lines.add(dropped.failure());
@@ -92,6 +98,10 @@ public final class RecoverCommand extends PrintingCommand {
         if (recovered.confirmedRevision() != recovered.revision()) {
             lines.add("the revisions after " + recovered.confirmedRevision()
                     + " are unconfirmed: the lost nodes may have assigned them to other writes");
+        }
+        if (isCopy) {
+            lines.add("the copy is the cluster " + recovered.cluster()
+                    + ", which has no hooks, runs no processes and refuses the original's tokens");
         }
         lines.add(RestoreCommand.START_ORDER);
         return lines;

@@ -47,6 +47,12 @@ public final class MemberFile {
         }
     }
 
+    /** A copy has nothing to do with the members of the original, which may keep running. */
+    void forgetAll() {
+        write(formerFile, List.of());
+        write(List.of());
+    }
+
     private static List<PeerAddress> read(Path file) {
         try {
             return Files.exists(file)

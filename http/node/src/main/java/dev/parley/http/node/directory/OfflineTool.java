@@ -17,8 +17,8 @@ enum OfflineTool {
     RESTORE("unfinished-restore", "the restore into %s was not finished; run parley restore again"),
     RECOVER(
             "unfinished-recover",
-            "the recovery of %s was not finished; run parley recover --new-log again or, if the cluster still has a majority,"
-                    + " start this node with an empty data directory");
+            "the recovery of %s was not finished; run parley recover --new-log again with the same options"
+                    + " or, if the cluster still has a majority, start this node with an empty data directory");
 
     private final String markerName;
     private final String remedy;

@@ -6,6 +6,7 @@ import dev.parley.store.backup.OfflineTables;
 import dev.parley.store.backup.RevisionFloor;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.proof.RevisionGap;
+import dev.parley.store.state.RestoreCleanup;
 import dev.parley.store.state.RevisionJump;
 import dev.parley.store.storage.StateStore.Position;
 import dev.parley.store.storage.StateView;
@@ -31,6 +32,9 @@ import java.util.UUID;
  * have been committed, but may also have been acknowledged. They are kept, and the {@link RevisionGap} marks their revisions as
  * unconfirmed. The tables are then bound to a new log, whose id keeps nodes with the old history out, and the revision jumps above all that
  * the lost nodes may have used. After a crash, the node refuses to start until the recovery has been run again, see {@link OfflineTool}.
+ *
+ * <p>A <em>copy</em> runs beside the original cluster instead. It gets another cluster id, and does not remember the old log or the old
+ * members, so it never presents itself as their successor.
  */
 public final class SurvivorRecovery {
 
@@ -40,6 +44,7 @@ public final class SurvivorRecovery {
     private SurvivorRecovery() {}
 
     /**
+     * @param cluster the id of the recovered cluster
      * @param former the log that is given up
      * @param revision the last revision that was kept of the old history
      * @param confirmedRevision the last revision that this node has seen committed
@@ -47,6 +52,7 @@ public final class SurvivorRecovery {
      * @param dropped empty if every entry was kept
      */
     public record Recovered(
+            String cluster,
             UUID former,
             UUID log,
             long appliedIndex,
@@ -63,20 +69,22 @@ public final class SurvivorRecovery {
 
     /** Recovers with every entry that the directory holds. */
     public static Recovered run(Path data, RevisionFloor floor, NodeEnvironment environment) {
-        return run(data, floor, OptionalLong.empty(), environment);
+        return run(data, floor, OptionalLong.empty(), false, environment);
     }
 
     /**
      * @param haltingEntry the index of an entry that cannot be applied; it is dropped with all later entries
-     * @throws StartFailure if the node runs, has no tables that follow a log, or the halting entry is not the first that cannot be applied
+     * @param isCopy whether the original cluster lives on, so that this one must call no hook and start no process
+     * @throws StartFailure if the node runs, has no tables that follow a log, the clock is behind them, or the halting entry is not the
+     *     first that cannot be applied
      */
     public static Recovered run(
-            Path data, RevisionFloor floor, OptionalLong haltingEntry, NodeEnvironment environment) {
+            Path data, RevisionFloor floor, OptionalLong haltingEntry, boolean isCopy, NodeEnvironment environment) {
         if (!Files.isDirectory(data.resolve("identity"))) {
             throw new StartFailure(data + " is not the data directory of a node");
         }
         try (NodeDirectory directory = NodeDirectory.open(data, Set.of(OfflineTool.RECOVER))) {
-            return recover(directory, floor, haltingEntry, environment);
+            return recover(directory, floor, haltingEntry, isCopy, environment);
         } catch (StoreFailure failure) {
             throw DroppedEntries.causeOf(failure)
                     .map(ofEntry -> new StartFailure(DroppedEntries.advice(ofEntry), failure))
@@ -87,7 +95,11 @@ public final class SurvivorRecovery {
     }
 
     private static Recovered recover(
-            NodeDirectory directory, RevisionFloor floor, OptionalLong haltingEntry, NodeEnvironment environment)
+            NodeDirectory directory,
+            RevisionFloor floor,
+            OptionalLong haltingEntry,
+            boolean isCopy,
+            NodeEnvironment environment)
             throws IOException {
         Path tables = directory.tables();
         if (!Files.isDirectory(tables)) {
@@ -98,6 +110,12 @@ public final class SurvivorRecovery {
         UUID former = before.log()
                 .orElseThrow(
                         () -> new StartFailure("the tables in " + tables + " do not belong to a cluster's log yet"));
+        // An unfinished attempt has passed this check, and its own jump may have put the tables ahead of the clock.
+        if (!isCopy && !OfflineTool.RECOVER.isUnfinishedIn(directory.path())) {
+            OfflineTables.read(tables, floor::jumpFrom).objection().ifPresent(objection -> {
+                throw new StartFailure("nothing was changed, because " + objection);
+            });
+        }
         Optional<UnappliedEntries> unapplied = UnappliedEntries.read(directory.zookeeper(), tables);
         Optional<DroppedEntries> dropped = haltingEntry.isPresent()
                 ? DroppedEntries.from(
@@ -112,10 +130,13 @@ public final class SurvivorRecovery {
         long confirmed = begin(directory, former, committed, environment);
         kept.ifPresent(entries -> entries.applyTo(tables, environment.nanos()));
         UUID log = environment.ids().get();
+        String original = directory.identity().knownCluster().orElse("parley");
+        String cluster = isCopy ? ClusterIds.derivedFrom(original, environment.secrets()) : original;
         Recovered recovered = OfflineTables.read(tables, state -> {
             RevisionFloor.Jump jump = floor.jumpFrom(state);
             RevisionGap gap = gapOfFirstAttempt(state, new RevisionGap(confirmed, jump.from(), jump.to()));
             return new Recovered(
+                    cluster,
                     former,
                     log,
                     state.position().applied().value(),
@@ -125,16 +146,28 @@ public final class SurvivorRecovery {
                     kept.map(found -> found.entries().size()),
                     dropped);
         });
-        // Once the tables follow the new log, a second attempt could no longer find out which log they followed.
-        directory.identity().rememberFormerLog(former.toString());
+        var members = new MemberFile(directory.gossip());
+        if (isCopy) {
+            directory.identity().adoptCluster(cluster);
+            directory.identity().rememberFormerLogs(List.of());
+            directory.identity().rememberRestoredBackup(Optional.empty());
+            members.forgetAll();
+        } else {
+            // Once the tables follow the new log, a second attempt could no longer find out which log they followed.
+            directory.identity().rememberFormerLog(former.toString());
+        }
         TableMigration.toCluster(tables, before.store(), log, state -> {
             removeMembers(state);
             var gap = new RevisionGap(
                     confirmed, recovered.jump().from(), recovered.jump().to());
-            RevisionJump.commit(state, gap, AUTHOR, unchanged -> List.of());
+            RevisionJump.commit(
+                    state,
+                    gap,
+                    AUTHOR,
+                    map -> isCopy ? RestoreCleanup.silenceCopy(map, gap.before(), gap.next()) : List.of());
             return recovered.jump().to();
         });
-        new MemberFile(directory.gossip()).retireAll();
+        members.retireAll();
         new UnfoundedLog(log, true).writeTo(directory.identity());
         OfflineTool.RECOVER.finish(directory);
         return recovered;
