@@ -32,8 +32,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code parley backup}: the state of a running node as one file, which is there only when it is whole and verified. */
 @Command(
         name = "backup",
-        description = "Backs up a running cluster to a file, and verifies the backup. With --follow, the"
-                + " command maintains a continuous backup in a directory.")
+        description =
+                "Backs up a running cluster to a file, and verifies the backup. With --follow, the"
+                        + " command maintains a continuous backup in a directory. Exits with 1, but keeps the file, if no endpoint has all of the chat.")
 public final class BackupCommand extends AskingCommand {
     @Option(
             names = "--out",
@@ -113,23 +114,56 @@ public final class BackupCommand extends AskingCommand {
                         flag + " must be a duration of 1s or more, such as 90m or 48h, but was " + text));
     }
 
+    private record Download(long revision, ChatExtent chat) {
+        boolean lacksChat() {
+            return ChatWarning.of(chat).isPresent();
+        }
+    }
+
     private void backUp(Path out) {
         PendingFile.requireNew(out);
         Optional<ArchiveKey> key = key();
-        try (var progress = new ProgressLine(terminal);
-                var pending = PendingFile.create(out)) {
-            Path partial = pending.path();
-            progress.bytes("copying", 0, ProgressLine.sizeOf(partial));
-            var archive = new ArchiveFile(partial, key);
-            var headers = BackupDownload.fetch(
-                    endpoint, terminal, "/v1/backup" + (stale ? "?consistency=stale" : ""), archive);
-            progress.reading("verifying", Files.size(partial));
-            ChatExtent chat = BackupDownload.complete(archive).chat();
-            pending.publish();
-            progress.end();
-            tell(headers.firstValue("Parley-Revision").orElse("0"), chat, out);
+        List<NodeUrl> nodes = endpoint.nodes(terminal);
+        try (var pending = PendingFile.create(out)) {
+            Download download = download(nodes, new ArchiveFile(pending.path(), key));
+            // With --stale, another node may have older keys, which matter more than the chat.
+            Optional<Download> better =
+                    download.lacksChat() && !stale ? publishWithAllChat(nodes, out, key) : Optional.empty();
+            if (better.isEmpty()) {
+                pending.publish();
+            }
+            tell(better.orElse(download), out);
         } catch (IOException failure) {
             throw FileFailure.ofWrite(out, failure);
+        }
+    }
+
+    /** Tries the other nodes, and publishes the first backup that lacks nothing. */
+    private Optional<Download> publishWithAllChat(List<NodeUrl> nodes, Path out, Optional<ArchiveKey> key) {
+        for (NodeUrl node : nodes.subList(1, nodes.size())) {
+            try (var pending = PendingFile.create(out)) {
+                Download download = download(List.of(node), new ArchiveFile(pending.path(), key));
+                if (!download.lacksChat()) {
+                    pending.publish();
+                    return Optional.of(download);
+                }
+            } catch (CommandFailure | IOException failure) {
+                // This must not cost the backup of the keys that has already succeeded.
+                note("no backup from " + node.uri() + ": " + failure.getMessage());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Download download(List<NodeUrl> nodes, ArchiveFile archive) throws IOException {
+        try (var progress = new ProgressLine(terminal)) {
+            progress.bytes("copying", 0, ProgressLine.sizeOf(archive.path()));
+            var headers = BackupDownload.fetch(
+                    endpoint, nodes, terminal, "/v1/backup" + (stale ? "?consistency=stale" : ""), archive);
+            progress.reading("verifying", Files.size(archive.path()));
+            return new Download(
+                    headers.firstValueAsLong("Parley-Revision").orElse(0),
+                    BackupDownload.complete(archive).chat());
         }
     }
 
@@ -141,15 +175,15 @@ public final class BackupCommand extends AskingCommand {
         }
     }
 
-    private void tell(String revision, ChatExtent chat, Path out) throws IOException {
+    private void tell(Download download, Path out) throws IOException {
         long bytes = Files.size(out);
         ObjectNode json = Endpoint.JSON.createObjectNode();
         json.put("file", out.toString())
-                .put("revision", Long.parseLong(revision))
+                .put("revision", download.revision())
                 .put("bytes", bytes)
-                .put("chat", chat.text());
-        ChatWarning.of(chat).ifPresent(warning -> warn(json, warning));
+                .put("chat", download.chat().text());
         SecretKeyWarnings.ofCluster(this).forEach(warning -> warn(json, warning));
-        print(json, "backed up revision " + revision + ", " + bytes + " bytes, verified: " + out);
+        print(json, "backed up revision " + download.revision() + ", " + bytes + " bytes, verified: " + out);
+        ChatWarning.requireAll(download.chat(), out);
     }
 }

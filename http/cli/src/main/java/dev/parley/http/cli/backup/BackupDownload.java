@@ -4,6 +4,7 @@ import dev.parley.client.failover.NodeResponse;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeRequest;
+import dev.parley.http.cli.shared.client.NodeUrl;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FileFailure;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
+import java.util.List;
 
 /** The steps of downloading a full backup, which single and continuous backups share. */
 public final class BackupDownload {
@@ -31,9 +33,14 @@ public final class BackupDownload {
      * @throws CommandFailure as {@link Endpoint#ask}, or if the response breaks off or the write fails; the file may then be incomplete
      */
     static HttpHeaders fetch(Endpoint endpoint, Terminal terminal, String path, ArchiveFile archive) {
+        return fetch(endpoint, endpoint.nodes(terminal), terminal, path, archive);
+    }
+
+    /** Asks only the given nodes of the endpoint. */
+    static HttpHeaders fetch(
+            Endpoint endpoint, List<NodeUrl> nodes, Terminal terminal, String path, ArchiveFile archive) {
         endpoint.installTls(terminal);
-        var request =
-                new NodeRequest(endpoint.nodes(terminal), "GET", path, new byte[0], endpoint.credentials(terminal));
+        var request = new NodeRequest(nodes, "GET", path, new byte[0], endpoint.credentials(terminal));
         return request.send(terminal, answer -> save(answer, archive), FailureMessages::refused);
     }
 

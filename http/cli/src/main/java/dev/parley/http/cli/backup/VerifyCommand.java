@@ -24,8 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** {@code parley verify}: whether every byte on disk is the one that was written. */
 @Command(
         name = "verify",
-        description = "Checks a backup or a stopped node's data directory for corruption. The command reads"
-                + " all data and checks every hash. Exits with 1 if the data is damaged.")
+        description =
+                "Checks a backup or a stopped node's data directory for corruption. The command reads"
+                        + " all data and checks every hash. Exits with 1 if the data is damaged, or a backup file lacks chat messages.")
 public final class VerifyCommand extends PrintingCommand {
     @Parameters(
             paramLabel = "<file|directory>",
@@ -62,7 +63,6 @@ public final class VerifyCommand extends PrintingCommand {
                     Endpoint.JSON.createObjectNode().put("sound", isSound).put("what", verified.what());
             verified.findings().forEach(json.putArray("findings")::add);
             verified.chat().ifPresent(chat -> json.put("chat", chat.text()));
-            verified.chat().flatMap(ChatWarning::of).ifPresent(warning -> warn(json, warning));
             print(
                     json,
                     isSound
@@ -78,6 +78,7 @@ public final class VerifyCommand extends PrintingCommand {
                                         ? "one place"
                                         : verified.findings().size() + " places"));
             }
+            verified.chat().ifPresent(chat -> ChatWarning.requireAll(chat, path));
         } catch (IOException failure) {
             throw FileFailure.of(failure);
         } catch (StartFailure failure) {
