@@ -103,6 +103,11 @@ restore:
   backup: ""
   # The claim that has the file. Default: the claim for backups.
   claim: ""
+  # "copy" deletes the hooks and stops the processes, so that the release can run beside the original. "replace" keeps them. Required
+  # with another claim than the default.
+  purpose: ""
+  # Only if the restore asks for --above: that revision, in quotes.
+  above: ""
 
 # A ServiceMonitor and alerts for the Prometheus operator.
 monitoring:

@@ -18,6 +18,9 @@
 {{- if and .Values.restore.claim (not .Values.restore.backup) }}
 {{- fail "restore.claim is set without restore.backup, so the cluster would begin empty" }}
 {{- end }}
+{{- if and .Values.restore.claim (ne (toString .Values.restore.claim) (include "parley.backupsClaim" .)) (not .Values.restore.purpose) }}
+{{- fail "restore.claim names the backups of another release; set restore.purpose to copy if that release keeps running, which deletes the hooks and stops the processes in this one, or to replace" }}
+{{- end }}
 {{- range list "app" "parley-client" }}
 {{- if hasKey ($.Values.podLabels | default dict) . }}
 {{- fail (printf "podLabels.%s cannot be set, because the chart selects its pods by that label" .) }}

@@ -30,7 +30,16 @@ spec:
       containers:
         - name: restore
           {{- include "parley.container" . | nindent 10 }}
-          command: [parley-job, restore, {{ .Values.restore.backup | quote }}]
+          command:
+            - parley-job
+            - restore
+            - {{ .Values.restore.backup | quote }}
+            {{- if eq (toString .Values.restore.purpose) "copy" }}
+            - --copy
+            {{- end }}
+            {{- with .Values.restore.above }}
+            - --above={{ . }}
+            {{- end }}
           resources: {{ toJson .Values.backup.resources }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/parley}
