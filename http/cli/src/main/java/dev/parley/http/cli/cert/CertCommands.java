@@ -95,11 +95,13 @@ public final class CertCommands {
                             + "; leave out --cluster to add nodes to it, or choose another --out for the new cluster "
                             + cluster + ". Nothing was written.");
                 }
-                spec.commandLine()
-                        .getErr()
-                        .println("warning: " + out + " contains no node.yaml for the cluster " + cluster
-                                + ", so the new configuration describes a new cluster of the nodes that"
-                                + " you have listed");
+                if (!folder.isUnfinished()) {
+                    throw new CertFailure(
+                            out + " has the keys of a cluster, but no node.yaml that describes it, so these"
+                                    + " nodes would found a second cluster with the same keys; copy the node.yaml of one of the first nodes to "
+                                    + out.resolve("<node>/node.yaml")
+                                    + ", or choose another --out for a new cluster. Nothing was written.");
+                }
             }
             return ClusterPlan.of(cluster, places, folder.sharedFiles());
         }

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 final class ClusterFolder {
     private static final String CONFIGURATION = "node.yaml";
 
+    /** Exists until the first call has succeeded, and so tells an interrupted call from a folder whose nodes were moved away. */
+    private static final String UNFINISHED = "unfinished";
+
     private final Path root;
     private final CertificateMaker maker;
 
@@ -70,6 +73,10 @@ final class ClusterFolder {
         return hasCluster() && nodes.stream().anyMatch(node -> !isConfigured(node));
     }
 
+    boolean isUnfinished() {
+        return Files.exists(root.resolve(UNFINISHED));
+    }
+
     private boolean isConfigured(NodePlace node) {
         return Files.exists(root.resolve(node.name()).resolve(CONFIGURATION));
     }
@@ -93,6 +100,7 @@ final class ClusterFolder {
             if (!hasCluster()) {
                 // These come first, so that a call that is interrupted and repeated cannot leave the cluster open.
                 directory(root);
+                kept(root.resolve(UNFINISHED), () -> "");
                 for (SharedFile file : SharedFile.values()) {
                     kept(pathOf(file), () -> file.generate(new SecureRandom()));
                 }
@@ -113,6 +121,7 @@ final class ClusterFolder {
                     NodeIdentity.replace(home.resolve(CONFIGURATION), cluster.configuration(node, shared.keySet()));
                 }
             }
+            Files.deleteIfExists(root.resolve(UNFINISHED));
         } catch (IOException | UncheckedIOException failure) {
             throw unwritable(failure);
         }

@@ -95,6 +95,21 @@ final class CertificatesTest {
         assertTrue(Files.notExists(out.resolve("s1")));
     }
 
+    @Test
+    void aFolderWhoseNodesWereMovedAwayNeedsOneOfThemBack() throws IOException {
+        Path out = create("pki", "n1=10.0.0.1");
+        Path moved = Files.move(out.resolve("n1"), directory.resolve("moved"));
+
+        assertTrue(refusal(out, "--cluster", "orders", "n2=10.0.0.2").contains("copy the node.yaml"));
+        assertTrue(Files.notExists(out.resolve("n2")));
+
+        Files.copy(
+                moved.resolve("node.yaml"),
+                Files.createDirectory(out.resolve("n1")).resolve("node.yaml"));
+        create("pki", "n2=10.0.0.2");
+        assertTrue(Files.readString(out.resolve("n2/node.yaml")).contains("connect: \"10.0.0.1:"));
+    }
+
     private static String refusal(Path out, String... arguments) {
         var run = new CommandRun(
                 Map.of(),
