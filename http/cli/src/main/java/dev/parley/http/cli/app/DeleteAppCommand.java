@@ -24,7 +24,7 @@ final class DeleteAppCommand extends WholeAppCommand {
             throw noSuchApplication();
         }
         requireNoInstances("stop the instances first");
-        warnOfHooks();
+        warnOf(readHooks());
         if (check(plan, descriptions(removals))) {
             publishWith(plan, removals);
             cleanUp(plan, true);

@@ -4,12 +4,15 @@ import dev.parley.http.cli.config.release.ChangePlan;
 import dev.parley.http.cli.config.release.HistoryCursor;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley service rename}. */
@@ -27,6 +30,11 @@ final class RenameAppCommand extends WholeAppCommand {
                     "Keep the old service too, so that instances can switch one by one. Remove it later with parley service delete.")
     boolean keepsOld;
 
+    @Option(
+            names = "--keep-hooks",
+            description = "Proceed even if hooks watch the old name. They get no events for the new one.")
+    boolean keepsHooks;
+
     @Override
     public void run() {
         requireOrdinaryName(application);
@@ -41,7 +49,7 @@ final class RenameAppCommand extends WholeAppCommand {
         }
         attachments.access().wildcardWarnings(newName).forEach(this::warn);
 
-        warnOfHooks();
+        checkHooks(plan);
         if (!check(plan, descriptions(steps))) {
             return;
         }
@@ -59,6 +67,25 @@ final class RenameAppCommand extends WholeAppCommand {
         if (!keepsOld) {
             cleanUp(plan, false);
         }
+    }
+
+    /** A hook that stays behind would silently miss all later changes of the service. */
+    private void checkHooks(ChangePlan plan) {
+        List<JsonNode> hooks = readHooks().stream()
+                .filter(hook -> !newName.startsWith(hook.path("prefix").asString("")))
+                .toList();
+        // With --keep, the old name still has events. An empty plan only finishes an earlier run.
+        if (hooks.isEmpty() || keepsHooks || keepsOld || onlyPlans || plan.isEmpty()) {
+            warnOf(hooks);
+            return;
+        }
+        throw new CommandFailure(
+                ExitCode.FAILED,
+                "these hooks watch " + application + ", and would get no events for " + newName + ": "
+                        + hooks.stream()
+                                .map(hook -> hook.path("id").asString(""))
+                                .collect(Collectors.joining(", "))
+                        + "; change their --prefix with parley hook put first, or add --keep-hooks");
     }
 
     private ChangePlan plan() {

@@ -121,14 +121,18 @@ abstract class WholeAppCommand extends PlannedCommand {
         return false;
     }
 
-    /** A hook runs as the user who last saved it, so only its owner should change it. */
-    final void warnOfHooks() {
-        readUnlessForbidden("/v1/hooks")
+    /** The hooks whose prefix lies within the application. A hook runs as the user who last saved it, so only its owner should change it. */
+    final List<JsonNode> readHooks() {
+        return readUnlessForbidden("/v1/hooks")
                 .path("hooks")
                 .valueStream()
                 .filter(hook -> (hook.path("prefix").asString("") + "/").startsWith(application + "/"))
-                .forEach(hook -> warn("the hook " + hook.path("id").asString("") + " still watches "
-                        + hook.path("prefix").asString("") + "; update or delete it with parley hook"));
+                .toList();
+    }
+
+    final void warnOf(List<JsonNode> hooks) {
+        hooks.forEach(hook -> warn("the hook " + hook.path("id").asString("") + " still watches "
+                + hook.path("prefix").asString("") + "; update or delete it with parley hook"));
     }
 
     private JsonNode readUnlessForbidden(String url) {

@@ -100,6 +100,24 @@ final class AppCommandsTest {
     }
 
     @Test
+    void aRenameLeavesAHookBehindOnlyIfAsked() {
+        String hook = " --url http://127.0.0.1:9/key --prefix ";
+        admin("hook put team" + hook + "shop/prod/");
+        admin("hook put neighbour" + hook + "shopping/");
+        long before = node.server().revision();
+        assertRefused("admin", "service rename shop store", "no events for store: team; change their --prefix");
+        assertEquals(before, node.server().revision());
+
+        admin("hook put team" + hook + "store");
+        admin("service rename shop store");
+        assertRenamed();
+        admin("service rename store store-eu");
+
+        admin("hook put team" + hook + "store-eu/");
+        node.run("admin", "service rename store-eu mall --keep-hooks").assertFails(ExitCode.OK, "team still watches");
+    }
+
+    @Test
     void aProtectedRenameRemovesNothingUntilItIsApprovedAndASecondRunFinishesIt() {
         admin("config protect --prefix shop/prod/");
         long before = node.server().revision();
