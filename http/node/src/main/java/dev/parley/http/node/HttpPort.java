@@ -68,12 +68,13 @@ record HttpPort(NodeConfig config, String version) {
     }
 
     /** Members ask each other before the list of members is known. */
-    private HttpConfig.Hosts hosts() {
+    HttpConfig.Hosts hosts() {
         List<String> known = new ArrayList<>(config.http().hosts());
         known.add(config.http().advertiseUrl());
         if (config.zookeeper() instanceof ZooKeeperSettings.Embedded embedded) {
             embedded.peers().forEach(peer -> known.add(peer.url()));
         }
-        return new HttpConfig.Hosts(known, config.http().isLoopback());
+        return new HttpConfig.Hosts(
+                known, config.http().isLoopback() || !config.http().hosts().isEmpty());
     }
 }

@@ -92,7 +92,7 @@ public enum Setting {
             "Additional host names that clients use for this node, such as the name of a proxy. IP"
                     + " addresses, localhost, the members' host names and the names in /etc/hosts are always"
                     + " accepted. To prevent DNS rebinding, a node refuses other names with 421 if it listens on"
-                    + " 127.0.0.1 or access control is enforced. Otherwise the node only logs them."),
+                    + " 127.0.0.1, enforces access control or has this setting. Otherwise it only logs them."),
     HTTP_ALLOW_PLAINTEXT(
             "http.allow-plaintext",
             SettingType.BOOLEAN,
