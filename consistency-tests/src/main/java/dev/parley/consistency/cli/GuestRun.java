@@ -59,7 +59,6 @@ final class GuestRun implements AutoCloseable {
 
     private Optional<String> warning() {
         return switch (workload) {
-            case "ledger" -> Optional.of("This workload creates ledgers, which can never be deleted.");
             case "config", "rollout", "probes" ->
                 Optional.of("This workload's changes stay in the history of the configuration, even after a deletion.");
             case "backup" ->

@@ -90,6 +90,11 @@ final class RunCommand implements Callable<Integer> {
             description = "How long a client waits for a response. Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
+    @Option(
+            names = "--leave-ledgers",
+            description = "Allow the workload ledger with --endpoints, although its ledgers can never be deleted.")
+    private boolean leavesLedgers;
+
     @Override
     public Integer call() throws InterruptedException {
         Plan plan = plan();
@@ -136,7 +141,7 @@ final class RunCommand implements Callable<Integer> {
         out.flush();
     }
 
-    private Plan plan() {
+    Plan plan() {
         Usage.known(spec, "workload", List.of(workload), Workloads.all().keySet());
         Usage.known(spec, "fault", Faults.single(faults), Faults.all().keySet());
         if (!faults.isEmpty() && !runner.endpoints().isEmpty()) {
@@ -144,6 +149,12 @@ final class RunCommand implements Callable<Integer> {
                     spec,
                     "--nemesis cannot be combined with --endpoints, because the suite injects faults"
                             + " only into clusters that it starts");
+        }
+        if (workload.equals("ledger") && !runner.endpoints().isEmpty() && !leavesLedgers) {
+            throw Usage.error(
+                    spec,
+                    "the workload ledger creates ledgers, which can never be deleted from your cluster; leave out"
+                            + " --endpoints to test a temporary cluster, or add --leave-ledgers");
         }
         faults.forEach(this::checkDisaster);
         if (Faults.needWorkers(faults) && !Workloads.WITH_WORKERS.contains(workload)) {

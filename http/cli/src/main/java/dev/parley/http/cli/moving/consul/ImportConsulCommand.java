@@ -51,6 +51,11 @@ public final class ImportConsulCommand extends AskingCommand {
     LiteralOption literal = new LiteralOption();
 
     @Option(
+            names = "--drop-flags",
+            description = "Import keys that have flags, without their flags. Parley stores none.")
+    boolean dropsFlags;
+
+    @Option(
             names = "--to-files",
             paramLabel = "<directory>",
             description = "Store no keys, but write the configuration of Spring Cloud Consul into this new directory,"
@@ -153,6 +158,14 @@ public final class ImportConsulCommand extends AskingCommand {
     }
 
     private void copyKeys(List<ConsulEntry> entries, int folders) {
+        List<ConsulEntry> flagged =
+                entries.stream().filter(ConsulEntry::hasFlags).toList();
+        if (!dropsFlags && !flagged.isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "nothing was changed, because Parley cannot store the flags of " + ConsulEntry.summary(flagged)
+                            + "; use --drop-flags to copy only the values");
+        }
         var copier = new KeyCopier(
                 transaction -> (ObjectNode) post("/v1/txn", transaction).json());
         List<Write> writes;
@@ -170,11 +183,6 @@ public final class ImportConsulCommand extends AskingCommand {
             }
             progress.keys("copied", writes::size, copier::written);
             write(copier, writes, progress);
-        }
-        List<ConsulEntry> flagged =
-                entries.stream().filter(ConsulEntry::hasFlags).toList();
-        if (!flagged.isEmpty()) {
-            warn(result, "Parley has no flags, so only the value was copied for " + ConsulEntry.summary(flagged));
         }
         int added = writes.size() - differing.size();
         int unchanged = entries.size() - writes.size();

@@ -75,16 +75,18 @@ final class ImportConsulCommandTest {
         add("copy/é", "ü").put("flags", 42);
         add("copy/null", "").putNull("value");
         add("copy/binary", "").put("value", new byte[] {0, -1, -2});
-        CommandRun first = run("import consul");
+        long revision = server.revision();
+        run("import consul").assertFails(ExitCode.FAILED, "the flags of 1 key (\"copy/é\"); use --drop-flags");
+        assertEquals(revision, server.revision());
+        CommandRun first = run("import consul --drop-flags");
         assertEquals("4 added, 0 replaced, 0 unchanged, 1 folder skipped\n", first.output());
-        assertTrue(first.errors().contains("no flags, so only the value was copied for 1 key (\"copy/é\")"));
         assertTrue(run("kv export copy/binary").output().contains("\"value_base64\":\"AP/+\""));
         assertEquals("ü", server.get("/v1/kv/copy/%C3%A9").body());
 
         String before = server.get("/v1/kv?prefix=copy/").json().path("items").toString();
         assertEquals(
                 "0 added, 0 replaced, 4 unchanged, 1 folder skipped\n",
-                run("import consul -").output());
+                run("import consul - --drop-flags").output());
         assertEquals(
                 before, server.get("/v1/kv?prefix=copy/").json().path("items").toString());
         assertTrue(before.contains("copy/own"));
