@@ -152,12 +152,10 @@ final class ChatBackupTest {
 
         String warning = "the backup has no chat messages";
         Path file = directory.resolve("full");
-        for (String line : List.of(
-                "backup --out " + file,
-                "verify " + file,
-                "restore " + file + " --data " + directory.resolve("restored"))) {
-            assertTrue(json(line).path("warnings").toString().contains(warning), line);
-        }
+        run("backup --out " + file).assertFails(1, warning);
+        run("verify " + file).assertFails(1, warning);
+        JsonNode restored = json("restore " + file + " --data " + directory.resolve("restored"));
+        assertTrue(restored.path("warnings").toString().contains(warning));
         Path status = directory.resolve("continuous/status.json");
         try (CommandRun follower = run("backup --follow " + status.getParent())) {
             ParleyProcess.await(

@@ -8,8 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.node.directory.NodeDirectory;
+import dev.parley.http.node.directory.OfflineMaintenance;
+import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.http.node.runtime.StartFailure;
+import dev.parley.store.backup.ArchiveFile;
 import dev.parley.store.backup.OfflineTables;
+import dev.parley.store.backup.RevisionFloor;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.proof.RevisionTree;
@@ -70,6 +74,29 @@ final class RestoreCommandTest {
             assertEquals(List.of(volume), files.toList());
         }
         restore(WITH_TOKENS, "data", " --copy");
+    }
+
+    @Test
+    void aClockThatIsBehindStopsAReplacementButNoCopy() throws IOException {
+        restore(WITH_TOKENS, "unpacked", " --copy");
+        var archive = ArchiveFile.plain(directory.resolve("unpacked.backup"));
+        var maintenance = new OfflineMaintenance(NodeEnvironment.real());
+        Path data = directory.resolve("data");
+        var behind = new RevisionFloor(0, 0);
+
+        String refusal = assertThrows(
+                        StartFailure.class,
+                        () -> maintenance.restore(
+                                archive, new OfflineMaintenance.Target(data, Optional.of("parley"), behind, false)))
+                .getMessage();
+        assertTrue(refusal.contains("--above"), refusal);
+        assertFalse(Files.exists(data));
+
+        maintenance.restore(
+                archive,
+                new OfflineMaintenance.Target(data, Optional.of("parley"), new RevisionFloor(1_000, 0), false));
+        maintenance.restore(
+                archive, new OfflineMaintenance.Target(directory.resolve("copy"), Optional.empty(), behind, true));
     }
 
     @Test

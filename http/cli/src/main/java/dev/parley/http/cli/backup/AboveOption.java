@@ -4,7 +4,6 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.node.runtime.NodeEnvironment;
 import dev.parley.store.backup.RevisionFloor;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The flag {@code --above} of {@code restore} and {@code recover}. */
@@ -23,13 +22,5 @@ public final class AboveOption {
         } catch (IllegalArgumentException outOfRange) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(outOfRange.getMessage()));
         }
-    }
-
-    public static Optional<String> warning(RevisionFloor.Jump jump) {
-        return jump.mayRepeat()
-                ? Optional.of("this machine's clock is behind the data, so revisions and fencing tokens from"
-                        + " an earlier restore or recovery may be reused; if a client may have seen" + " revision "
-                        + jump.to() + " or higher, run the command again with a correct clock or with --above")
-                : Optional.empty();
     }
 }

@@ -132,7 +132,6 @@ public final class RestoreCommand extends PrintingCommand {
             warn(result, tokenWarning(restored.contents().cluster()));
         }
         SecretKeyWarnings.ofDirectory(data).forEach(warning -> warn(result, warning));
-        AboveOption.warning(summary.jump()).ifPresent(warning -> warn(result, warning));
         reportChat(restored, result);
 
         List<String> lines = new ArrayList<>();

@@ -18,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,9 +26,6 @@ import java.util.stream.Stream;
 
 /** What is done to the data directory of a node that does not run. */
 public final class OfflineMaintenance {
-    private static final int CLUSTER_SUFFIX_BYTES = 4;
-    private static final int CLUSTER_PREFIX_CHARS_MAX = 100;
-
     private final NodeEnvironment ambient;
 
     public OfflineMaintenance(NodeEnvironment ambient) {
@@ -89,7 +85,7 @@ public final class OfflineMaintenance {
         requireUnused(data);
         var contents = verified(archive);
         var restore = new Restore(ambient.ids().get(), ambient.ids().get(), target.floor(), target.isCopy());
-        var name = target.cluster().orElseGet(() -> anotherThan(contents.cluster()));
+        var name = target.cluster().orElseGet(() -> ClusterIds.derivedFrom(contents.cluster(), ambient.secrets()));
         boolean existed = Files.exists(data);
         try (NodeDirectory directory = NodeDirectory.open(data, Set.of(OfflineTool.RESTORE))) {
             // Another process may have used the directory while the archive was being verified.
@@ -105,11 +101,8 @@ public final class OfflineMaintenance {
                     archive,
                     directory.tables(),
                     chatIn(data),
-                    replay.andThen(tables -> {
-                        if (!target.hasChoice()) {
-                            RestoreChoice.requireNoneNeeded(restore.summary(tables), contents.cluster());
-                        }
-                    }),
+                    replay.andThen(
+                            tables -> RestoreChoice.require(restore.summary(tables), contents.cluster(), target)),
                     chatReplay);
             OfflineTool.RESTORE.finish(directory);
             return new Restored(name, contents, summary);
@@ -153,13 +146,6 @@ public final class OfflineMaintenance {
         } catch (StoreFailure failure) {
             throw refusal(failure);
         }
-    }
-
-    private String anotherThan(String cluster) {
-        byte[] suffix = new byte[CLUSTER_SUFFIX_BYTES];
-        ambient.secrets().nextBytes(suffix);
-        return cluster.substring(0, Math.min(cluster.length(), CLUSTER_PREFIX_CHARS_MAX)) + "-"
-                + HexFormat.of().formatHex(suffix);
     }
 
     // -- verify -----------------------------------------------------------------------------------------------------

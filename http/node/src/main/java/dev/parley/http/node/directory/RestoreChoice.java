@@ -11,7 +11,8 @@ import java.util.Set;
 
 /**
  * Refuses a restore that does not say whether the new cluster replaces the old one, if that makes a difference. A replacement needs the old
- * tokens, whereas a copy must not repeat the original's hooks and jobs.
+ * tokens, whereas a copy must not repeat the original's hooks and jobs. A replacement on a machine whose clock is behind also needs
+ * {@code --above}.
  */
 final class RestoreChoice {
     static final class Missing extends RuntimeException {
@@ -23,6 +24,18 @@ final class RestoreChoice {
     }
 
     private RestoreChoice() {}
+
+    /** @throws Missing if the operator has yet to decide something about this backup */
+    static void require(Restore.Summary backup, String cluster, OfflineMaintenance.Target target) {
+        if (!target.hasChoice()) {
+            requireNoneNeeded(backup, cluster);
+        }
+        if (!target.isCopy()) {
+            backup.jump().objection().ifPresent(objection -> {
+                throw new Missing("nothing was restored, because " + objection);
+            });
+        }
+    }
 
     /** @throws Missing if the backup has hooks, running processes or tokens */
     static void requireNoneNeeded(Restore.Summary backup, String cluster) {
