@@ -23,7 +23,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Consumer;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -115,10 +116,11 @@ public final class ExtractCommand extends PrintingCommand {
     /** Returns the revision that was printed. */
     private long print(MapView state, RecoveryPoint point) {
         long revision = revisionOf(state, point);
-        var extract = new StateExtract(state, isConfig ? configPrefix() : prefix, revision, changedAfter);
-        Consumer<String> warnings = warning -> note("warning: " + warning);
+        List<String> omissions = new ArrayList<>();
+        var extract =
+                new StateExtract(state, isConfig ? configPrefix() : prefix, revision, changedAfter, omissions::add);
         if (isConfig) {
-            ObjectNode tree = extract.configuration(warnings);
+            ObjectNode tree = extract.configuration(warning -> note("warning: " + warning));
             requireFound(!tree.isEmpty(), "configuration", extract);
             // A long path nests deeper than JsonNode.toString allows.
             ObjectWriter writer =
@@ -126,9 +128,16 @@ public final class ExtractCommand extends PrintingCommand {
             terminal.printDocument(writer.writeValueAsString(tree));
         } else {
             long lines = extract.writeKeys(
-                    chunk -> terminal.printDocument(new String(chunk, StandardCharsets.UTF_8)), leased, warnings);
+                    chunk -> terminal.printDocument(new String(chunk, StandardCharsets.UTF_8)), leased);
             requireFound(lines + leased.leftOut() > 0, "keys", extract);
             leased.report(terminal, form);
+        }
+        if (!omissions.isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "the output has all new values, but lacks " + String.join(", and ", omissions)
+                            + "; after loading it, delete those entries yourself. To find compacted deletions, compare"
+                            + " the cluster with an extract without --changed-after");
         }
         return revision;
     }

@@ -26,13 +26,14 @@ import tools.jackson.databind.util.RawValue;
  * The keys or the configuration below a prefix at one revision, in the forms that {@code kv load} and {@code config apply} read.
  *
  * @param changedAfter leaves out what has not changed since this revision; 0 leaves out nothing
+ * @param omissions told of the deletions that the output lacks
  */
-record StateExtract(MapView state, String prefix, long revision, long changedAfter) {
+record StateExtract(MapView state, String prefix, long revision, long changedAfter, Consumer<String> omissions) {
 
     private static final int CHUNK_BYTES = 64 << 10;
 
     /** Returns the number of lines. */
-    long writeKeys(Consumer<byte[]> out, LeasedKeys leased, Consumer<String> warnings) {
+    long writeKeys(Consumer<byte[]> out, LeasedKeys leased) {
         var json = new JsonWriter(CHUNK_BYTES);
         var lines = new AtomicLong();
         Runnable endLine = () -> {
@@ -48,7 +49,7 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
                 endLine.run();
             }
         });
-        forEachDeleted(Keyspace.KV, warnings, key -> {
+        forEachDeleted(Keyspace.KV, key -> {
             BulkLine.writeDelete(json, key);
             endLine.run();
         });
@@ -80,10 +81,7 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
                         + " is an object; unless that entry still exists, config apply stores each member as an entry");
             }
         });
-        forEachDeleted(
-                Keyspace.CONFIG,
-                warnings,
-                path -> warnings.accept(path + " was deleted, but the output file cannot represent deletions"));
+        forEachDeleted(Keyspace.CONFIG, path -> omissions.accept("the deletion of " + path));
         return root;
     }
 
@@ -96,14 +94,13 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
         });
     }
 
-    private void forEachDeleted(Keyspace keyspace, Consumer<String> warnings, Consumer<Key> action) {
+    private void forEachDeleted(Keyspace keyspace, Consumer<Key> action) {
         if (changedAfter == 0 || changedAfter >= revision) {
             return;
         }
         long compacted = ClusterState.compactionRevision(state);
         if (changedAfter < compacted) {
-            warnings.accept(
-                    "deletes up to revision " + compacted + " are missing, because that history has been compacted");
+            omissions.accept("any deletions up to revision " + compacted + ", whose history has been compacted");
         }
         state.scan(keyspace, range(), Math.max(changedAfter, compacted), false, (key, version) -> {
             if (state.liveAt(keyspace, key, revision).isEmpty()) {

@@ -73,6 +73,17 @@ final class ExtractCommandTest {
             assertEquals(
                     "{\"delete\":{\"key\":\"orders/binary\"}}\n",
                     run("extract " + backup + " --changed-after " + before).output());
+            String changes = " --changed-after " + before;
+            run("extract " + backup + changes + " --config").assertFails(1, "the deletion of shop/db/price");
+            run("extract " + backup + changes + " --config --prefix other").output();
+            String last = run("kv put other 2").output().strip();
+            run("kv compact " + last).output();
+            Path compacted = directory.resolve("compacted");
+            run("backup --out " + compacted).output();
+            CommandRun incomplete = run("extract " + compacted + changes);
+            incomplete.assertFails(1, "lacks any deletions up to revision " + last);
+            assertTrue(incomplete.outputSoFar().contains("other"));
+            run("extract " + compacted + " --changed-after " + last).output();
             run(extract + " --prefix odrers/").assertFails(1, "has no keys below odrers/");
             run(extract + " --prefix orders/*").assertFails(64, "is not a wildcard");
             CommandRun leased = run(extract + " --prefix orders/instance");
