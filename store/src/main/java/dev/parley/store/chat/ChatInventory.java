@@ -5,6 +5,7 @@ import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -34,6 +35,11 @@ public final class ChatInventory {
     private final SortedMap<String, RoomState> rooms = new TreeMap<>();
 
     public ChatInventory(Map<String, RoomState.Held> held) {
+        reset(held);
+    }
+
+    public void reset(Map<String, RoomState.Held> held) {
+        rooms.clear();
         held.forEach((room, part) -> rooms.put(room, RoomState.of(part, DISCARDED)));
     }
 
@@ -54,7 +60,7 @@ public final class ChatInventory {
     public SortedSet<String> differingFrom(Map<String, Bytes> digests) {
         SortedSet<String> differing = new TreeSet<>(digests.keySet());
         rooms.forEach((name, room) -> {
-            if (room.digest().equals(digests.get(name))) {
+            if (Objects.equals(room.digest(), digests.get(name))) {
                 differing.remove(name);
             } else {
                 differing.add(name);

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -245,15 +244,15 @@ public final class BackupWriter implements AutoCloseable {
      * @throws BackupRefusal if the piece is missing or damaged
      */
     public ChatInventory readChat(FullPiece full) throws IOException {
-        var inventory = new AtomicReference<>(new ChatInventory(Map.of()));
+        var inventory = new ChatInventory(Map.of());
         new BackupDirectory(path, key, catalog).read(chatOf(full), page -> {
             if (!page.inventory().isEmpty()) {
-                inventory.set(new ChatInventory(page.inventory()));
+                inventory.reset(page.inventory());
             }
-            page.changes().forEach(inventory.get()::apply);
+            page.changes().forEach(inventory::apply);
             return true;
         });
-        return inventory.get();
+        return inventory;
     }
 
     /**

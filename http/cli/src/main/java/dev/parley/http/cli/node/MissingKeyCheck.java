@@ -32,7 +32,7 @@ final class MissingKeyCheck {
         try {
             needed = NeededKeys.in(node);
         } catch (StartFailure unusable) {
-            throw new CommandFailure(ExitCode.FAILED, unusable.getMessage());
+            throw new CommandFailure(ExitCode.FAILED, String.valueOf(unusable.getMessage()));
         } catch (StoreFailure damaged) {
             return; // The node refuses these tables itself, or replaces them with those of another node.
         }
