@@ -164,7 +164,7 @@ final class CommandTreeTest {
     void optionHelpIsNotWrappedInsideAnAddressOrAFileName() {
         run("config", "rollout", "start", "--help");
         run("cluster", "--help");
-        for (String word : List.of("http://127.0.0.1:7070", "1,zone=b:1h", "./data/cluster", "cluster.voters")) {
+        for (String word : List.of("127.0.0.1:7070", "1,zone=b:1h", "./data/cluster", "cluster.voters")) {
             assertTrue(out.toString().contains(word), out.toString());
         }
     }

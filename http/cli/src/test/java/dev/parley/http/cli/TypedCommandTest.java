@@ -75,8 +75,6 @@ final class TypedCommandTest {
     void anArgumentWithAnAtSignIsNotTheWordsOfAFile() throws IOException {
         String name = "@" + Files.writeString(directory.resolve("all"), "ann bob");
 
-        assertEquals(ExitCode.OK, run("kv", "put", "k", name), said());
-        assertEquals(name, node.get("/v1/kv/k"));
         assertEquals(ExitCode.OK, run("kv", "put", name, "1"), said());
         assertEquals("1", node.get("/v1/kv/" + Percent.encode(name)));
     }

@@ -11,6 +11,7 @@ import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.audit.AuditWriter.WhenFull;
 import dev.parley.http.server.FixedReplica;
+import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
@@ -432,7 +433,7 @@ class SecretsTest {
                     fingerprints.add(submission.idempotency().orElseThrow().fingerprint());
                     return new Replica.Result.NotApplied(Replica.Refusal.NO_QUORUM);
                 },
-                new Replica.Reading.Unavailable(Replica.Refusal.NO_QUORUM));
+                new Replica.Reading.Ready(FixedView.ofPuts("k", 1, 0), 0));
         try (TestServer server = TestServer.start(replica, SealingKeys.NONE)) {
             BiFunction<String, String, Bytes> fingerprint = (key, password) -> {
                 server.put(
