@@ -44,6 +44,8 @@ x-environment: &environment
   PARLEY_CLUSTER_SECRET: ${PARLEY_CLUSTER_SECRET:-a-secret-for-trying-out-only}
   PARLEY_ZOOKEEPER_CONNECT: zk1:2181,zk2:2181,zk3:2181/parley
   PARLEY_HTTP_ALLOW_PLAINTEXT: "true" # the network is private to these containers
+  # The nodes refuse other names than these and their own, so that no web page can reach them by DNS rebinding.
+  PARLEY_HTTP_HOSTS: ${PARLEY_HTTP_HOSTS:-localhost}
   PARLEY_JAVA_OPTIONS: ${PARLEY_JAVA_OPTIONS:-}
   # When its node fails, the chat page calls another one at the address in the label browser-url.
   PARLEY_CORS_ORIGINS: >-
