@@ -53,7 +53,7 @@ async function edit(user) {
       h('fieldset', h('legend', 'Roles'),
         h('div.ticks', boxes.map((box) => h('label.tick', box, box.value, box.value === ROOT_ROLE && h('span.soft', ' (all permissions)'))))),
       !user.subject && field('Password', password, user.has_password ? 'Leave this empty to keep the current password. A new one ends the sessions that began with the old one.' : 'Optional. A user without a password signs in with a token.')],
-    act: () => writeVersion('PUT', at('/v1/access/users', chosenName()) , {
+    act: () => writeVersion('PUT', at('/v1/access/users', chosenName()), {
       what: `The user ${chosenName()}`,
       revision: user.revision,
       params: { allow: user.subject && 'temporary-roles' },
