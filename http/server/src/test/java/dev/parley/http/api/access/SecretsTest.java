@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.FixedView;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.audit.AuditWriter;
 import dev.parley.http.audit.AuditWriter.WhenFull;
 import dev.parley.http.server.FixedReplica;
-import dev.parley.http.server.FixedView;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.Command;
