@@ -503,7 +503,7 @@ public final class ChatHistory implements AutoCloseable {
      * Waits until the owner has flushed everything that is published now. Trouble with the chat must not prevent a backup of the keys, so
      * the result says what it lacks instead of failing. Any thread but the owner.
      *
-     * @param isComplete whether this node has finished copying the chat from the others
+     * @param isComplete whether this node has finished copying the chat from the members that it can reach
      */
     public ChatCheckpoint checkpoint(boolean isComplete, Duration timeout, LongSupplier nanos) {
         if (isDamaged) {

@@ -449,9 +449,9 @@ public final class Chat implements AutoCloseable {
         return rooms.roomToFollow(name).follow(after, lastMax, missedMax, origin, catchUpMemory);
     }
 
-    /** See {@link ChatHistory#checkpoint}. */
+    /** See {@link ChatHistory#checkpoint}. The timeout applies twice: to the first copy of a node that began empty, and to the flush. */
     public ChatCheckpoint checkpoint(Duration timeout) {
-        return history.checkpoint(health.isComplete(), timeout, nanos);
+        return history.checkpoint(health.awaitCopy(timeout, nanos), timeout, nanos);
     }
 
     public ChatBackupSource backupSource() {

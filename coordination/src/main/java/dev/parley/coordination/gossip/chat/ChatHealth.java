@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,8 @@ public final class ChatHealth implements PeerService {
     private static final Logger LOG = LoggerFactory.getLogger(ChatHealth.class);
 
     static final int SERVICE = 20;
+
+    private static final Duration COPY_POLL = Duration.ofMillis(10);
 
     private record Report(PeerIdentity from, ChatStatus status) {}
 
@@ -43,6 +47,7 @@ public final class ChatHealth implements PeerService {
     // Probes read these fields without the lock, whose holder may wait for a room on a stalled disk.
     private volatile ChatStatus own;
     private volatile boolean isComplete;
+    private volatile boolean coversReachable;
     private volatile boolean wasReady;
     private volatile boolean hasJudged;
 
@@ -112,6 +117,18 @@ public final class ChatHealth implements PeerService {
         return own().equals(ChatStatus.CURRENT) || isComplete;
     }
 
+    /** Waits until the first copy {@linkplain CopyProgress#coversReachable covers the reachable members}, and returns whether it does. */
+    boolean awaitCopy(Duration timeout, LongSupplier nanos) {
+        long deadline = nanos.getAsLong() + timeout.toNanos();
+        while (!isComplete() && !coversReachable) {
+            if (nanos.getAsLong() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            LockSupport.parkNanos(COPY_POLL.toNanos());
+        }
+        return true;
+    }
+
     /** Call this only while the rest of the node is ready. Once true, it stays true, even if a member returns with more to copy. */
     public boolean isReady() {
         if (own().state() != ChatStatus.State.COPYING) {
@@ -154,6 +171,7 @@ public final class ChatHealth implements PeerService {
             ChatStatus copy = progress.judge(peers, mesh.suspected());
             ChatStatus before = own;
             isComplete = progress.isComplete();
+            coversReachable = progress.coversReachable(peers, mesh.suspected());
             if (isBroken() || isDamaged()) {
                 own = new ChatStatus(ChatStatus.State.FAILED, 0, List.of());
             } else {

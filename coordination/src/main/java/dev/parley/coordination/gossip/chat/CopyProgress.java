@@ -40,6 +40,16 @@ final class CopyProgress {
         return isComplete;
     }
 
+    /** Whether the copy lacks at most what only unreachable members have. A node that has copied from nobody may lack everything. */
+    boolean coversReachable(Set<String> peers, Set<String> suspected) {
+        List<String> uncopied = uncopied(peers);
+        return isComplete || (uncopied.size() < peers.size() && suspected.containsAll(uncopied));
+    }
+
+    private List<String> uncopied(Set<String> peers) {
+        return where(peers, backlog -> backlog.completeUpTo().isEmpty());
+    }
+
     /** Call this twice a second, once the members are known. */
     void countRound(Set<String> peers, Set<String> suspected) {
         rounds++;
@@ -48,7 +58,7 @@ final class CopyProgress {
 
     /** @param peers all other members */
     ChatStatus judge(Set<String> peers, Set<String> suspected) {
-        List<String> uncopied = where(peers, backlog -> backlog.completeUpTo().isEmpty());
+        List<String> uncopied = uncopied(peers);
         isComplete |= uncopied.isEmpty();
         if (isComplete) {
             List<String> stalled = where(peers, backlog -> backlog.stalledRounds() >= STALL_ROUNDS);

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.parley.coordination.gossip.Deletions;
 import dev.parley.coordination.gossip.Mesh;
 import dev.parley.coordination.gossip.MeshTrio;
+import dev.parley.store.chat.ChatCheckpoint;
+import dev.parley.store.chat.ChatExtent;
 import dev.parley.store.chat.ChatFeed;
 import dev.parley.store.chat.ChatInventory;
 import dev.parley.store.chat.ChatMessage;
@@ -99,5 +101,50 @@ class ChatBackupSourceTest {
         follow("n1");
         assertEquals(1, backup.of("r").coverage().size());
         assertEquals(0, backup.of("private").coverage().size());
+    }
+
+    @Test
+    void aFullBackupOfAReplacedNodeWaitsForItsCopyButNotForADeadMember() {
+        post("n1", "r", "first");
+        trio.kill("n2");
+        trio.kill("n3");
+        startEmpty("n2");
+
+        try (ChatCheckpoint checkpoint = chats.get("n2").checkpoint(TIMEOUT)) {
+            assertEquals(ChatExtent.COMPLETE, checkpoint.extent());
+        }
+        assertEquals(1, chats.get("n2").rooms().size());
+    }
+
+    @Test
+    void aFullBackupOfAReplacedNodeThatReachesNobodyIsPartial() {
+        List.of("n1", "n2", "n3").forEach(trio::kill);
+        startEmpty("n2");
+
+        try (ChatCheckpoint checkpoint = chats.get("n2").checkpoint(Duration.ofMillis(200))) {
+            assertEquals(ChatExtent.PARTIAL, checkpoint.extent());
+        }
+    }
+
+    private void startEmpty(String node) {
+        chats.remove(node).close();
+        Path empty = directory.resolve("empty");
+        // The mesh starts without members, and the node must not conclude that it is alone.
+        trio.start(node, mesh -> {
+            var cluster = new ClusterKnowledge() {
+                @Override
+                public boolean knowsMembers() {
+                    return mesh.peers().size() == 2;
+                }
+
+                @Override
+                public boolean hasJoined() {
+                    return true;
+                }
+            };
+            chats.put(
+                    node,
+                    Chat.open(mesh, cluster, empty, ChatConfig.DEFAULT, System::nanoTime, System::currentTimeMillis));
+        });
     }
 }

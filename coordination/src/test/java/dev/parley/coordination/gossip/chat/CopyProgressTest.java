@@ -86,6 +86,15 @@ final class CopyProgressTest {
     }
 
     @Test
+    void aBackupNeedsACopyFromEveryReachablePeerAndFromAtLeastOne() {
+        assertFalse(progress.coversReachable(PEERS, PEERS));
+        assertFalse(progress.coversReachable(PEERS, Set.of("n3")));
+        progress.of("n2").finishPass(1);
+        assertFalse(progress.coversReachable(PEERS, Set.of()));
+        assertTrue(progress.coversReachable(PEERS, Set.of("n3")));
+    }
+
+    @Test
     void aSlowCopyDelaysReadinessAndAHangingOneDoesNot() {
         inventory("", "", Map.of("a", 9));
         for (int copied = 1; copied < 9; copied++) {
