@@ -29,7 +29,12 @@ spec:
               command: [/bin/sh, -euc]
               args:
                 - |
-                  parley backup --out "$(date -u +%Y-%m-%dT%H-%M-%S).backup"
+                  file=$(date -u +%Y-%m-%dT%H-%M-%S).backup
+                  if ! parley backup --out "$file"; then
+                    # A backup that lacks chat messages must not displace the complete ones.
+                    [ ! -e "$file" ] || mv -f "$file" incomplete
+                    exit 1
+                  fi
                   ls ./*.backup | head -n -14 | xargs -r rm
               securityContext:
                 allowPrivilegeEscalation: false

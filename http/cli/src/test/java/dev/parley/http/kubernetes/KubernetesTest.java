@@ -194,6 +194,36 @@ final class KubernetesTest {
         NodeCertificates.read(config(start).tls().orElseThrow().files(), Instant.now());
     }
 
+    @Test
+    @DisplayName("failed backups take the place of one another, and never that of a good one")
+    void failedBackupsAreNotRotatedIn(@TempDir Path volume, @TempDir Path bin) throws Exception {
+        for (int day = 10; day < 24; day++) {
+            Files.createFile(volume.resolve("2020-01-" + day + ".backup"));
+        }
+        Set<String> expected = new TreeSet<>(List.of(volume.toFile().list()));
+        expected.add("incomplete");
+
+        for (String failure : List.of("echo first >$3; exit 1", "echo second >$3; exit 1", "exit 69")) {
+            assertEquals(List.of("1"), runBackupJob(volume, bin, failure));
+            assertEquals(expected, Set.of(volume.toFile().list()));
+        }
+        assertEquals("second\n", Files.readString(volume.resolve("incomplete")));
+
+        assertEquals(List.of("0"), runBackupJob(volume, bin, "echo good >$3"));
+        assertFalse(Files.exists(volume.resolve("2020-01-10.backup")));
+        assertEquals(expected.size(), volume.toFile().list().length);
+    }
+
+    /** Returns the job's output, followed by its exit code. */
+    private static List<String> runBackupJob(Path volume, Path bin, String parley) throws Exception {
+        StandIn.write(bin.resolve("parley"), parley);
+        JsonNode container = of("CronJob", base).getFirst().container();
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "\"$@\"; echo $?", "job"));
+        container.path("command").forEach(word -> command.add(word.asString()));
+        container.path("args").forEach(word -> command.add(word.asString()));
+        return StandIn.run(command, volume, List.of(bin), Map.of());
+    }
+
     // -- names ------------------------------------------------------------------------------------------------------
 
     @Test
