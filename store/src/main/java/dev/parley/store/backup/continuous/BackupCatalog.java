@@ -126,6 +126,16 @@ public record BackupCatalog(
         return chats.stream().filter(chat -> chat.continues(full)).findFirst();
     }
 
+    /** Until when the chat is complete, according to the newest piece that has such a time; 0 if none has. */
+    public long chatCompleteUntilMillis() {
+        return fulls.reversed().stream()
+                .flatMap(full -> chatOf(full).stream())
+                .mapToLong(ChatPiece::completeUntilMillis)
+                .filter(millis -> millis != 0)
+                .findFirst()
+                .orElse(0);
+    }
+
     /** The index of the last entry in the segments; 0 if there is none. */
     public long lastIndex() {
         return segments.isEmpty() ? 0 : segments.getLast().last();

@@ -52,6 +52,9 @@ public final class BackupWriter implements AutoCloseable {
     /** Each run begins a new segment, so that it never appends to a file that was damaged in the meantime. */
     private boolean segmentBegun;
 
+    /** The full backup whose piece this run has last {@linkplain ChatSegmentPage#confirmsInventory confirmed}. */
+    private Optional<FullPiece> confirmed = Optional.empty();
+
     private BackupWriter(BackupDirectory directory, RandomGenerator salts, FileChannel lock) {
         this.path = directory.path();
         this.key = directory.key();
@@ -258,6 +261,7 @@ public final class BackupWriter implements AutoCloseable {
     /**
      * Stores changes of the chat durably.
      *
+     * @param changes at least one
      * @throws BackupRefusal if the piece is missing or truncated
      */
     public void appendChat(FullPiece full, List<RoomChange> changes, long receivedMillis) throws IOException {
@@ -267,11 +271,17 @@ public final class BackupWriter implements AutoCloseable {
     /**
      * Records that the backup has every message that was acknowledged before a time.
      *
+     * @param receivedMillis when the last change arrived
      * @throws BackupRefusal if the piece is missing or truncated
      */
-    public void completeChat(FullPiece full, long untilMillis) throws IOException {
-        writing.run(() -> commit(catalog.with(new ChatPiece(
-                full.index(), full.takenAtMillis(), untilMillis, chatOf(full).bytes()))));
+    public void completeChat(FullPiece full, long untilMillis, long receivedMillis) throws IOException {
+        writing.run(() -> {
+            ChatPiece piece = confirmed.equals(Optional.of(full))
+                    ? chatOf(full)
+                    : append(chatOf(full), receivedMillis, Map.of(), List.of());
+            commit(catalog.with(new ChatPiece(full.index(), full.takenAtMillis(), untilMillis, piece.bytes())));
+            confirmed = Optional.of(full);
+        });
     }
 
     private ChatPiece chatOf(FullPiece full) throws IOException {

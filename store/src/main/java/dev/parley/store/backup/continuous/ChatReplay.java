@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Brings the chat of a full backup forward to a time. If a newer full backup is unusable, or lies just after that time, the replay goes on
@@ -36,7 +35,7 @@ public final class ChatReplay {
     public void applyTo(ChatHistory history) {
         try {
             for (ChatPiece piece : pieces) {
-                if (completeUntilMillis >= untilMillis || !replay(piece, history::apply)) {
+                if (completeUntilMillis >= untilMillis || !replay(piece, history)) {
                     return;
                 }
             }
@@ -47,7 +46,7 @@ public final class ChatReplay {
         }
     }
 
-    private boolean replay(ChatPiece piece, Consumer<RoomChange> target) throws IOException {
+    private boolean replay(ChatPiece piece, ChatHistory history) throws IOException {
         boolean isFirst = piece.equals(pieces.getFirst());
         boolean continues = directory.read(piece, page -> {
             if (!page.inventory().isEmpty()) {
@@ -59,7 +58,10 @@ public final class ChatReplay {
             completeUntilMillis = Math.max(completeUntilMillis, page.completeUntilMillis());
             for (RoomChange change : page.changes()) {
                 inventory.apply(change);
-                target.accept(change.until(untilMillis, page.receivedMillis()));
+                history.apply(change.until(untilMillis, page.receivedMillis()));
+            }
+            if (page.confirmsInventory() && page.receivedMillis() <= untilMillis) {
+                eraseUnlisted(history);
             }
             return true;
         });
@@ -67,6 +69,16 @@ public final class ChatReplay {
             completeUntilMillis = Math.max(completeUntilMillis, piece.completeUntilMillis());
         }
         return continues;
+    }
+
+    /** The follower asks only about the messages that it knows of, so no change reports the deletion of the others. */
+    private void eraseUnlisted(ChatHistory history) {
+        Map.copyOf(history.rooms()).forEach((name, room) -> {
+            var change = RoomChange.between(name, room.held(), inventory.of(name), (_, _) -> true, List.of());
+            if (!change.isEmpty()) {
+                history.apply(change);
+            }
+        });
     }
 
     /** After the replay: the chat has every message that was acknowledged before this time. 0 if no such time is known. */

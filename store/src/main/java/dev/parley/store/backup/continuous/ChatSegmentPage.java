@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A page of a {@link BackupCatalog.ChatPiece}. The first page of a piece has the inventory, and the others have changes.
+ * A page of a {@link BackupCatalog.ChatPiece}. The first page of a piece has the inventory, and the others have changes or
+ * {@linkplain #confirmsInventory confirm} it.
  *
  * @param takenAtMillis of the full backup, so that a page of another piece is noticed
  * @param receivedMillis by the follower's clock
@@ -27,6 +28,11 @@ record ChatSegmentPage(
         Map<String, RoomState.Held> inventory,
         List<RoomChange> changes) {
     private static final int VERSION = 1;
+
+    /** Whether the pages before this one list the whole chat. Until then, the full backup may have messages that they do not know of. */
+    boolean confirmsInventory() {
+        return receivedMillis != 0 && changes.isEmpty();
+    }
 
     byte[] encode() {
         var out = new BinaryWriter(1 << 10)

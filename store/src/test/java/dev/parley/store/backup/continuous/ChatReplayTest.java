@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages have the wall clock's time, so the other times lie around it. */
 final class ChatReplayTest {
@@ -152,10 +154,47 @@ final class ChatReplayTest {
         assertEquals(new Restored(List.of("before"), now + 1, Optional.empty()), restore(full, Long.MAX_VALUE));
     }
 
-    private FullPiece takeFull(long atMillis) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeletionAlsoErasesWhatOnlyTheFullBackupHas(boolean isRoomListed) throws IOException {
+        chat.post("lobby", "a");
+        chat.post("private", "earlier");
+        BackupWriter.ChatStart start = isRoomListed ? start(now) : BackupWriter.ChatStart.NOTHING;
+        chat.post("lobby", "b");
+        chat.post("private", "later");
+        FullPiece full = takeFull(now, chat.checkpoint(isRoomListed), start);
+        chat.delete("private");
+        List<String> all = List.of("a", "b", "earlier", "later");
+        assertEquals(all, restore(full, Long.MAX_VALUE).texts());
+
+        follow(full, now + 2 * HOUR);
+        assertEquals(List.of("a", "b"), restore(full, Long.MAX_VALUE).texts());
+        assertEquals(all, restore(full, now + HOUR).texts());
+
+        chat.post("private", "anew");
+        follow(full, now + 3 * HOUR);
+        assertEquals(List.of("a", "b", "anew"), restore(full, Long.MAX_VALUE).texts());
+    }
+
+    @Test
+    void theTimeOfCompletenessStandsStillUntilANewPieceHasOne() throws IOException {
+        FullPiece first = takeFull(now, ChatCheckpoint.NONE, BackupWriter.ChatStart.NOTHING);
+        assertEquals(0, writer.catalog().chatCompleteUntilMillis());
+        follow(first, now + 1);
+        FullPiece second = takeFull(now + 2, ChatCheckpoint.NONE, BackupWriter.ChatStart.NOTHING);
+        assertEquals(now + 1, writer.catalog().chatCompleteUntilMillis());
+        follow(second, now + 3);
+        assertEquals(now + 3, writer.catalog().chatCompleteUntilMillis());
+    }
+
+    private BackupWriter.ChatStart start(long atMillis) {
         Map<String, RoomState.Held> inventory = new TreeMap<>();
         chat.history().rooms().forEach((name, room) -> inventory.put(name, room.held()));
-        return takeFull(atMillis, chat.checkpoint(true), new BackupWriter.ChatStart(inventory, atMillis));
+        return new BackupWriter.ChatStart(inventory, atMillis);
+    }
+
+    private FullPiece takeFull(long atMillis) throws IOException {
+        return takeFull(atMillis, chat.checkpoint(true), start(atMillis));
     }
 
     private FullPiece takeFull(long atMillis, ChatCheckpoint rooms, BackupWriter.ChatStart start) throws IOException {
@@ -179,8 +218,11 @@ final class ChatReplayTest {
             changes.add(RoomChange.between(
                     name, known.of(name), room.held(), (author, sequence) -> true, batch.messages()));
         });
-        writer.appendChat(full, changes, atMillis);
-        writer.completeChat(full, atMillis);
+        changes.removeIf(RoomChange::isEmpty);
+        if (!changes.isEmpty()) {
+            writer.appendChat(full, changes, atMillis);
+        }
+        writer.completeChat(full, atMillis, atMillis);
     }
 
     private Restored restore(FullPiece full, long untilMillis) throws IOException {

@@ -30,9 +30,11 @@ final class BackupStatusFile {
         catalog.newestChain().ifPresent(chain -> {
             long log = chain.segments().isEmpty() ? chain.full().takenAtMillis() : chain.completeUntilMillis();
             long until = Math.min(log, chat.completeUntilMillis(catalog, chain.full()));
-            status.put("revision", chain.lastRevision())
-                    .put("complete_until", Instant.ofEpochMilli(until).toString())
-                    .put("lag_seconds", Math.max(0, nowMillis - until) / 1000.0);
+            status.put("revision", chain.lastRevision());
+            if (until != 0) {
+                status.put("complete_until", Instant.ofEpochMilli(until).toString())
+                        .put("lag_seconds", Math.max(0, nowMillis - until) / 1000.0);
+            }
         });
         problems.forEach(status.putArray("problems")::add);
         Path partial = Files.writeString(directory.resolve("status.json.partial"), status + "\n");

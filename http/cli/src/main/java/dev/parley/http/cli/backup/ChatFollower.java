@@ -63,11 +63,11 @@ final class ChatFollower {
         return deadEnd.filter(newest::equals).isPresent();
     }
 
-    /** Until when a restore from this full backup has the chat. There is no bound if the cluster cannot serve it. Any thread. */
+    /** Until when the chat can be restored, given the newest full backup; 0 if that is unknown. There is no bound if the cluster cannot serve it. Any thread. */
     long completeUntilMillis(BackupCatalog catalog, FullPiece full) {
         return catalog.chatOf(full)
                 .filter(piece -> !needsSuccessor(full))
-                .map(BackupCatalog.ChatPiece::completeUntilMillis)
+                .map(piece -> catalog.chatCompleteUntilMillis())
                 .orElse(isClusterTooOld ? Long.MAX_VALUE : full.takenAtMillis());
     }
 
@@ -155,7 +155,7 @@ final class ChatFollower {
             copy(node, tail.get(), takeGroup(differing, inventory), currency == ChatFeed.Currency.ALL_MEMBERS);
         }
         if (currency != ChatFeed.Currency.UNKNOWN) {
-            writer.completeChat(full, askedMillis - 1);
+            writer.completeChat(full, askedMillis - 1, epochMillis.getAsLong());
         }
         return currency != ChatFeed.Currency.UNKNOWN;
     }
