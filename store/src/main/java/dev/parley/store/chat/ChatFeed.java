@@ -3,16 +3,18 @@ package dev.parley.store.chat;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Malformed;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The messages between a continuous backup and a node. In each round, the backup gets an {@link Outline}, and sends a {@link Query} for the
  * rooms that differ until the {@link Reply} has no more. The node keeps no state, so the backup can continue on any node after any time.
  *
- * <p>Each {@code decode} throws {@link dev.parley.store.data.Malformed} for other bytes.
+ * <p>Each {@code decode} throws {@link Malformed} for other bytes.
  */
 public final class ChatFeed {
     /** For the inventories in one query. The node takes four times as much, because one room cannot be split. */
@@ -77,7 +79,17 @@ public final class ChatFeed {
             var in = new BinaryReader(content);
             var query = new Query(in.flag(), ChatInventory.read(in));
             in.expectEnd();
+            query.rooms().forEach(Query::requireNames);
             return query;
+        }
+
+        /** A node builds keys from the names, and its reply repeats them. */
+        private static void requireNames(String room, RoomState.Held held) {
+            Stream<String> nodes = held.coverage().numbers().keySet().stream().map(Author::node);
+            if (!MessageKeys.isKey(room, ChatId.LOWEST)
+                    || !nodes.allMatch(node -> MessageKeys.isKey(room, new ChatId(0, new Author(node, 0))))) {
+                throw new Malformed("no message can have this room or author");
+            }
         }
     }
 

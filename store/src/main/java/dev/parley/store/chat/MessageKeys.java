@@ -32,9 +32,13 @@ final class MessageKeys {
 
     /** Whether a message can be kept at all: whatever else a peer may send. */
     static boolean isKey(ChatMessage message) {
-        return Key.ruleBrokenBy(Bytes.utf8(text(message.room(), message.id()))).isEmpty()
-                && message.room().indexOf(' ') < 0
-                && message.author().node().indexOf(' ') < 0;
+        return isKey(message.room(), message.id());
+    }
+
+    static boolean isKey(String room, ChatId id) {
+        return Key.ruleBrokenBy(Bytes.utf8(text(room, id))).isEmpty()
+                && room.indexOf(' ') < 0
+                && id.author().node().indexOf(' ') < 0;
     }
 
     static KeyRange behind(String room, ChatId id) {
