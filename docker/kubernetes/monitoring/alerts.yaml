@@ -13,7 +13,7 @@ spec:
           # A node that is down reports none of the metrics below.
           expr: up{job=~"parley|parley-members"} == 0 or absent(up{job=~"parley|parley-members"})
           for: 5m
-          annotations: {summary: "Prometheus cannot scrape {{ or $labels.pod $labels.instance \"any node\" }}."}
+          annotations: {summary: "Prometheus cannot scrape {{ or $labels.pod $labels.instance \"any node\" }}. The node is down, or it refuses other machines because it lacks TLS or enforced access control."}
         - alert: ParleyNotReady
           expr: parley_ready == 0
           for: 5m

@@ -161,7 +161,8 @@ public final class ParleyHttp implements AutoCloseable {
         config.tls().ifPresent(tls -> handlers.add(new NodesOnly(tls, errors)));
         config.admission()
                 .localClients()
-                .ifPresent(local -> handlers.add(new RemoteClientGate(local, access, node, errors)));
+                .ifPresent(local -> handlers.add(
+                        new RemoteClientGate(local, config.admission().opensMetrics(), access, node, errors)));
         admission.reportTo(meters.limits());
         access.reportTo(meters.limits());
         handlers.addAll(List.of(admission, handler, grpc));

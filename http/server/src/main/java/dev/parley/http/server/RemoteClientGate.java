@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Refuses clients on other machines unless their connection uses TLS and access control is enforced. Probes, other nodes and whoever has the
- * cluster's secret always pass.
+ * cluster's secret always pass, and so does a scrape of metrics that the operator has opened.
  *
  * <p>The status is 503, because the fault lies in this node's settings. After a 403, a client would not try the other nodes, and would delete
  * its cached configuration.
@@ -46,14 +46,20 @@ final class RemoteClientGate extends Handler.Abstract.NonBlocking {
     private static final String IS_LOCAL = RemoteClientGate.class.getName();
 
     private final Predicate<InetAddress> localClients;
+    private final boolean opensMetrics;
     private final AccessControl access;
     private final NodeServices node;
     private final ServerErrors errors;
     private final AtomicBoolean hasLogged = new AtomicBoolean();
 
     RemoteClientGate(
-            Predicate<InetAddress> localClients, AccessControl access, NodeServices node, ServerErrors errors) {
+            Predicate<InetAddress> localClients,
+            boolean opensMetrics,
+            AccessControl access,
+            NodeServices node,
+            ServerErrors errors) {
         this.localClients = localClients;
+        this.opensMetrics = opensMetrics;
         this.access = access;
         this.node = node;
         this.errors = errors;
@@ -80,6 +86,7 @@ final class RemoteClientGate extends Handler.Abstract.NonBlocking {
     private boolean isAlwaysServed(Request request) {
         String path = ApiHandler.pathOf(request);
         return CertifiedOnly.isProbe(path)
+                || (opensMetrics && path.equals("/metrics"))
                 || path.startsWith(GRPC_PROBES)
                 || path.startsWith(NodesOnly.INTERNAL)
                 || node.internal()

@@ -183,6 +183,15 @@ final class RemoteClientGateTest {
     }
 
     @Test
+    void openMetricsPassAndNothingPassesForThem() {
+        TestServer server = start(plain(REMOTE).withAdmission(new HttpConfig.Admission(false, true, false, REMOTE)));
+
+        assertEquals(200, server.get("/metrics").status());
+        assertRefused(server.get("/metrics/../v1/members"), "cert create");
+        assertRefused(server.get("/v1/members"), "cert create");
+    }
+
+    @Test
     void otherMachinesNeedBothTlsAndEnforcement() throws Exception {
         TestServer server = start(withTls(REMOTE));
         assertRefused(overTls(server, "GET /v1/members", "Accept: */*"), "parley access enforce");
