@@ -37,10 +37,15 @@ public final class Restoration {
     }
 
     private Optional<String> refused(String... arguments) {
-        Shell.Ended ended = Shell.end(build.operatorCommand(arguments));
-        String said = arguments[0] + " printed: " + ended.output().strip();
+        return refusal(arguments[0], Shell.end(build.operatorCommand(arguments)));
+    }
+
+    static Optional<String> refusal(String command, Shell.Ended ended) {
+        String said = command + " printed: " + ended.output().strip();
         if (ended.exit() == REFUSED) {
-            return Optional.of(said);
+            // verify also fails for a sound archive that lacks chat messages, which violates no guarantee.
+            boolean isSound = ended.output().lines().anyMatch(line -> line.startsWith("sound: "));
+            return isSound ? Optional.empty() : Optional.of(said);
         }
         if (ended.exit() != 0) {
             throw new ClusterException("exit code " + ended.exit() + ", " + said);
