@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <pre>{@code
  * @RegisterExtension
- * ConsistencyExtension clients = ConsistencyExtension.on("http://10.0.0.1:7070", "http://10.0.0.2:7070").workload("bank");
+ * ConsistencyExtension clients = ConsistencyExtension.on("https://10.0.0.1:7070", "https://10.0.0.2:7070").workload("bank");
  *
  * @Test
  * void nothingIsLostInAnUpgrade() throws Exception {

@@ -38,7 +38,7 @@ public final class ParleyClient implements AutoCloseable {
         return new ParleyClient(new Nodes(settings, new HttpClientTransport(settings)), CLOCK_CHECK_INTERVAL);
     }
 
-    /** A client of these nodes, such as {@code http://10.0.0.1:7070}. */
+    /** A client of these nodes, such as {@code https://10.0.0.1:7070}. */
     public static ParleyClient of(String... endpoints) {
         return of(ClientSettings.of(endpoints));
     }
