@@ -170,9 +170,9 @@ final class ReleasedDataTest {
                 + restoreOptions());
     }
 
-    /** Without --above, a restore would depend on the clock of the machine that took the backup. */
+    /** The recordings were written a hundred years ahead, and some have revisions that come from that clock. */
     private String restoreOptions() {
-        return " --cluster.id restored --above 1000000 --data " + data;
+        return " --cluster.id restored --above 5000000000000000 --data " + data;
     }
 
     /** The lines that the release wrote must still match the hashes that it put into the ledger. */
