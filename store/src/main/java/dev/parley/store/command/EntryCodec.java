@@ -33,7 +33,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 26;
+    public static final int FORMAT_LEVEL = 27;
 
     /**
      * The level of version 1.5. The state machine keeps the rules of all lower levels, because it replays old logs. Everything else may
@@ -113,6 +113,8 @@ public final class EntryCodec {
     public static final int LEVEL_OF_UNOWNED_LEASES = 25;
     // What was withdrawn stops working, and a command keeps or destroys only what its author meant.
     public static final int LEVEL_OF_SAFE_DEFAULTS = 26;
+    // The configuration keeps what its author meant: the order of maps, the rules of new schemas, and empty environments.
+    public static final int LEVEL_OF_INTENDED_CONFIG = 27;
 
     private static final int OPEN = 1;
     private static final int BATCH = 2;
