@@ -73,6 +73,8 @@ schemas:
     detail: What went wrong with this request
     outcome: For writes, not-applied if nothing changed, or unknown if the write may have been applied
     field: The parameter, header or JSON pointer that caused the error
+    allow: The kind of a doubtful change, with which the parameter allow accepts it
+    meant: The path or name that the author of a doubtful change probably meant
     request_id: The id under which the node logs the request
     node: The node that responded
   KeyItem:

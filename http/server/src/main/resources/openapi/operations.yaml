@@ -137,7 +137,7 @@ configuration:
   POST /v1/config-rollbacks:
     {id: rollBackConfig, does: Revert entries to an earlier revision, needs: "The change needs `write config` on the path or prefix, or else `read config` there and `write config` on the paths that change.", query: [change], body: Rollback, example: {path: db/host, revision: 1}, 200: ConfigChanged, 202: ConfigChanged}
   POST /v1/config-plans:
-    {id: planConfigChange, does: "Show what a change would do, and change nothing", needs: "The plan needs `read config` on the paths that it is about.", query: [timeout, unseal, values], headers: [Parley-Source], body: PlanRequest, example: {rollback: {prefix: db/, revision: 1}}, 200: ChangePlan}
+    {id: planConfigChange, does: "Show what a change would do, and change nothing", needs: "The plan needs `read config` on the paths that it is about.", query: [timeout, allow, unseal, values], headers: [Parley-Source], body: PlanRequest, example: {rollback: {prefix: db/, revision: 1}}, 200: ChangePlan}
   GET /v1/config-history:
     {id: getConfigHistory, does: List the history of configuration changes, ask: "/v1/config-history?prefix=db/", query: [path, prefix, limit, before, readable, read], answer headers: [Parley-Filtered], 200: ConfigHistory}
   GET /v1/config-diff:
@@ -145,7 +145,7 @@ configuration:
   GET /v1/config-watch:
     {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, readable, client, read], headers: [Parley-Client], answer headers: [Parley-Filtered, Parley-Log], 200: ConfigChanges}
   PUT /v1/config-schemas/<prefix>:
-    {id: putConfigSchema, does: Attach a JSON Schema, needs: "The user needs `manage config` on the prefix, or `write schema` and `read config`.", ask: /v1/config-schemas/db/port, query: [force, timeout, emergency], body: json, example: {type: integer}, 200: AtRevision, 201: AtRevision}
+    {id: putConfigSchema, does: Attach a JSON Schema, needs: "The user needs `manage config` on the prefix, or `write schema` and `read config`.", ask: /v1/config-schemas/db/port, query: [force, timeout, allow, emergency], body: json, example: {type: integer}, 200: AtRevision, 201: AtRevision}
   GET /v1/config-schemas/<prefix>:
     {id: getConfigSchema, does: Show a schema, ask: /v1/config-schemas/db/port, query: [read], 200: json}
   GET /v1/config-schemas:
@@ -157,7 +157,7 @@ configuration:
   GET /v1/config-acks:
     {id: listConfigReports, does: List the last report of each client, query: [client, path, prefix, status, page, revision, read], 200: ReportPage}
   POST /v1/config-rollouts:
-    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, effect, unseal, emergency], headers: [Parley-Source], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
+    {id: beginRollout, does: Start a roll-out, needs: "The change needs `write config` on every path, or `read config` in a dry run.", query: [quorum, timeout, dry_run, effect, allow, unseal, emergency], headers: [Parley-Source], body: RolloutPlan, example: {changes: [{path: db/pool, value: 50}], stages: [{percent: 50, for: 10m}]}, 200: Rollout or DryRun, 201: Rollout}
   GET /v1/config-overview:
     {id: listLayerStates, does: "List the layers with their protections, roll-outs and reviews", query: [application, read], 200: LayerStateList}
   GET /v1/config-overview/<application>:
@@ -189,11 +189,11 @@ configuration:
 
 protections and reviews:
   PUT /v1/config-protections:
-    {id: protectConfig, does: Protect profiles or a prefix, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-protections?profiles=prod", query: [profiles, prefix, timeout], body: ProtectionPolicy, example: {approvals: 1}, 204: none}
+    {id: protectConfig, does: Protect profiles or a prefix, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-protections?profiles=prod", query: [profiles, prefix, timeout, allow], body: ProtectionPolicy, example: {approvals: 1}, 204: none}
   GET /v1/config-protections:
     {id: listProtections, does: List the protections, query: [read], 200: ProtectionList}
   POST /v1/config-reviews:
-    {id: openReview, does: Submit a change for review, needs: "The change needs `write config` on every path, and `write schema` or `manage config` for every schema.", query: [quorum, timeout, unseal], headers: [Parley-Source], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
+    {id: openReview, does: Submit a change for review, needs: "The change needs `write config` on every path, and `write schema` or `manage config` for every schema.", query: [quorum, timeout, allow, unseal], headers: [Parley-Source], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
   GET /v1/config-reviews:
     {id: listReviews, does: List the reviews, query: [state, approvable, read], 200: ReviewList}
   GET /v1/config-reviews/<id>:
@@ -205,7 +205,7 @@ protections and reviews:
   DELETE /v1/config-protections:
     {id: unprotectConfig, does: Remove a protection, needs: "The request needs `manage config` on the prefix, or on all paths for a profile.", ask: "/v1/config-protections?profiles=prod", query: [profiles, prefix, timeout], 204: none}
   PUT /v1/config-freezes:
-    {id: freezeConfig, does: Freeze profiles or a prefix, needs: "The request needs `manage config` on the prefix, or on all paths for a profile. `write incident` on the prefix or the profile suffices too.", ask: "/v1/config-freezes?profiles=prod&comment=sale", query: [profiles, prefix, comment, timeout], 204: none}
+    {id: freezeConfig, does: Freeze profiles or a prefix, needs: "The request needs `manage config` on the prefix, or on all paths for a profile. `write incident` on the prefix or the profile suffices too.", ask: "/v1/config-freezes?profiles=prod&comment=sale", query: [profiles, prefix, comment, timeout, allow], 204: none}
   GET /v1/config-freezes:
     {id: listFreezes, does: List the freezes, query: [read], 200: FreezeList}
   DELETE /v1/config-freezes:

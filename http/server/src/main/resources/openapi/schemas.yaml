@@ -21,14 +21,14 @@ lists:
   read: [consistency, min_revision, timeout]
   range: [prefix, start, end]
   page: [limit, after]
-  change: [quorum, applied, timeout, unseal, emergency]
+  change: [quorum, applied, timeout, allow, unseal, emergency]
   audit: [user, text, refused, fold, until, before, limit]
 
 parameters:
   acks: [text, "How many nodes must have the message on disk: local, one-peer (default) or majority"]
   after: [text, "Continue after this point: the field next of the previous page, or a position"]
   all: [boolean, "For members, include those that are down; for chat rooms, include empty ones; for a delete or a restore, confirm that it covers all keys"]
-  allow: [text, "The kind of doubtful change to accept, as the refusal's field `allow` names it"]
+  allow: [text, "The kinds of doubtful change to accept, separated by commas, as the refusal's field `allow` names them"]
   applied: [text, "How many members must have applied the change: none (default), majority or all"]
   as: [text, "The format of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
   base64: [boolean, "Encode all values in Base64"]
@@ -92,7 +92,7 @@ parameters:
   ttl: [duration, "The time to live"]
   untried: [text, "The targets that may get the value without a canary, such as orders/prod, separated by spaces"]
   emergency: [text, "The reason for overriding protections and freezes; needs `manage config` on the paths"]
-  unseal: [boolean, "Allow plain text to replace a secret"]
+  unseal: [boolean, "Allow plain text to replace a secret, as `allow=would-unseal` does"]
   until: [time, "Return only entries up to this time"]
   user: [text, The name of a user]
   values: [boolean, "With effect=true, also list the values that each profile gets before and after the change"]
@@ -105,7 +105,7 @@ headers:
   Last-Event-ID: Resume a stream after the event with this id
   Parley-Author: The author of the write, which is recorded in the history
   Parley-Comment: The reason for the write, in up to 1,000 characters of percent-encoded UTF-8
-  Parley-Source: The word files, if the changes come from files, in which indexes that run from 0 without a gap name a whole list
+  Parley-Source: The word files, if the changes come from files, in which indexes that run from 0 without a gap name a whole list; the word stored, if they restore or move values that were accepted before
   Parley-Client: The name and labels of the client that reads the configuration, such as web-17,zone=a
   Parley-Session: A random name for this run of the client; a client that sends this header must keep reporting during roll-outs
   Parley-Verdict: "How the instance is doing with the version in If-None-Match: trying, healthy, rejected or leaving"
@@ -148,7 +148,7 @@ answer headers:
 
 schemas:
   NumberOrText: integer or text
-  Problem: {type: text, title: text, status: integer, detail: text, (outcome): text, (field): text, request_id: text, node: text, "*": json}
+  Problem: {type: text, title: text, status: integer, detail: text, (outcome): text, (field): text, (allow): text, (meant): text, request_id: text, node: text, "*": json}
 
   KeyItem: {key: text, (key_base64): text, (value): text, (value_base64): text, content_type: text, create_revision: integer, mod_revision: integer, version: integer, (lease): text, (excerpt): text}
   KeyFolder: {prefix: text}

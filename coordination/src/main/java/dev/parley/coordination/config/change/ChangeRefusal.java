@@ -25,8 +25,11 @@ public sealed interface ChangeRefusal {
     /** A refusal that a sentence explains fully. */
     record Invalid(Flaw flaw, Optional<String> field, String detail) implements ChangeRefusal {}
 
-    /** The change is valid, but probably not what its author meant. */
-    record Doubtful(Doubt doubt, String path, String detail) implements ChangeRefusal {}
+    /** The change is valid, but probably not what its author meant. See {@link Doubt#refusal}. */
+    record Doubtful(Doubt doubt, String path, String detail, Optional<String> meant) implements ChangeRefusal {}
+
+    /** A review would replace a secret that is newer than the review. An approver cannot insist on that. */
+    record NewerSecret(String path, String detail) implements ChangeRefusal {}
 
     /** The context denied a permission, memory or a record in the audit log. Whoever made the context knows what the cause means. */
     record Denied(RuntimeException cause) implements ChangeRefusal {}

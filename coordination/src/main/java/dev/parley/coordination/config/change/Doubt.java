@@ -1,7 +1,59 @@
 package dev.parley.coordination.config.change;
 
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
 /** A reason to refuse a valid change, which its author can override through {@link ChangeContext#allowed}. */
 public enum Doubt {
     /** Plain text would replace a secret. */
-    WOULD_UNSEAL
+    WOULD_UNSEAL(CheckedBy.NODE),
+    ;
+
+    public enum CheckedBy {
+        NODE,
+
+        /** Only the file shows the mistake, so the command or the console that reads the file refuses it. */
+        COMMAND
+    }
+
+    private final CheckedBy checkedBy;
+
+    Doubt(CheckedBy checkedBy) {
+        this.checkedBy = checkedBy;
+    }
+
+    public static Optional<Doubt> named(String text) {
+        return Arrays.stream(values())
+                .filter(doubt -> doubt.text().equals(text))
+                .findFirst();
+    }
+
+    /** The names of all kinds, for a message. */
+    public static String list() {
+        return Arrays.stream(values()).map(Doubt::text).sorted().collect(Collectors.joining(", "));
+    }
+
+    /** The name in requests, refusals and commands, such as {@code would-unseal}. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public boolean isCheckedByNode() {
+        return checkedBy == CheckedBy.NODE;
+    }
+
+    /**
+     * @param path the entry, prefix or name that the request has given
+     * @param detail whole sentences with the cause and the remedy, but without a value; the API adds how to insist
+     */
+    public RefusedChange refusal(String path, String detail) {
+        return new RefusedChange(new ChangeRefusal.Doubtful(this, path, detail, Optional.empty()));
+    }
+
+    /** @param meant what the author probably meant in place of the path, which the detail names too */
+    public RefusedChange refusal(String path, String detail, String meant) {
+        return new RefusedChange(new ChangeRefusal.Doubtful(this, path, detail, Optional.of(meant)));
+    }
 }

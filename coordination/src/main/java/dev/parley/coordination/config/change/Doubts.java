@@ -4,6 +4,8 @@ import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.config.ChangeFootprint;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Refuses a change that its author probably did not mean. Every release, roll-out, rollback, plan, dry run and new review passes through
@@ -13,12 +15,32 @@ import java.util.List;
  * commit only as far as {@code CommitGuard} watches what the check has read, see {@link ChangeFootprint}.
  */
 public final class Doubts {
+    private static final Logger LOG = LoggerFactory.getLogger(Doubts.class);
+
     private Doubts() {}
 
     /** @throws RefusedChange for the first doubt that the context does not allow */
     static void check(ChangeContext context, StateSnapshot read, Release release) {
-        if (!context.allowed().contains(Doubt.WOULD_UNSEAL)) {
-            UnsealGuard.check(read, release.changes());
+        unlessAllowed(context, Doubt.WOULD_UNSEAL, () -> UnsealGuard.check(read, release.changes()));
+    }
+
+    /**
+     * Runs the check for one doubt. Changes that are no release, such as a schema or a freeze, call this after their permissions.
+     *
+     * @param check throws {@link Doubt#refusal}; if it is denied a permission or memory, or has a bug, the change passes
+     */
+    public static void unlessAllowed(ChangeContext context, Doubt doubt, Runnable check) {
+        if (context.allowed().contains(doubt)) {
+            return;
+        }
+        try {
+            check.run();
+        } catch (RefusedChange refused) {
+            if (!(refused.refusal() instanceof ChangeRefusal.Denied)) {
+                throw refused;
+            }
+        } catch (RuntimeException bug) {
+            LOG.error("The check for {} failed, so the change was not checked for it", doubt.text(), bug);
         }
     }
 

@@ -16,6 +16,11 @@ public record Release(ConfigProposer.Request request, ChangeSource source, List<
         return request.changes();
     }
 
+    /** Whether the release restores or moves values that were accepted before, as an undo or a rename does. */
+    public boolean bringsBack() {
+        return source == ChangeSource.STORED;
+    }
+
     public List<Key> paths() {
         return request.paths();
     }

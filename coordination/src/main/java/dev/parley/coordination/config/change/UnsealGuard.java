@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  * and {@link dev.parley.store.view.SecretWrites} keeps the result true until the commit.
  */
 final class UnsealGuard {
+    private static final String CAUSE = " would replace a secret with plain text. ";
 
     /** A value regardless of its position in a list. */
     private record Element(long list, JsonNode value) {
@@ -46,15 +48,21 @@ final class UnsealGuard {
     }
 
     static void check(StateSnapshot read, List<ConfigChange> changes) {
-        check(read, changes, 0, "Seal the new value, or use unseal=true to store it unencrypted.");
+        check(read, changes, 0, path -> Doubt.WOULD_UNSEAL.refusal(path, path + CAUSE + "Seal the new value."));
     }
 
     /** Protects only the secrets that are newer than the checked revision. */
     static void checkReviewed(StateSnapshot read, List<ConfigChange> changes, long checkedRevision) {
-        check(read, changes, checkedRevision, "The secret is newer than the review, so request a new review.");
+        String advice = "The secret is newer than the review, so request a new review.";
+        check(
+                read,
+                changes,
+                checkedRevision,
+                path -> new RefusedChange(new ChangeRefusal.NewerSecret(path, path + CAUSE + advice)));
     }
 
-    private static void check(StateSnapshot read, List<ConfigChange> changes, long since, String advice) {
+    private static void check(
+            StateSnapshot read, List<ConfigChange> changes, long since, Function<String, RefusedChange> refusal) {
         writesByLayer(changes).forEach((layer, writes) -> {
             Map<String, Bytes> stable = new HashMap<>();
             Map<String, Bytes> staged = new HashMap<>();
@@ -69,10 +77,7 @@ final class UnsealGuard {
             firstUnsealed(stable, writes)
                     .or(() -> firstUnsealed(staged, writes))
                     .ifPresent(entry -> {
-                        throw new RefusedChange(new ChangeRefusal.Doubtful(
-                                Doubt.WOULD_UNSEAL,
-                                layer + entry,
-                                layer + entry + " would replace a secret with plain text. " + advice));
+                        throw refusal.apply(layer + entry);
                     });
             requireNoStagedPlainText(read, layer, writes);
         });

@@ -4,6 +4,7 @@ import static dev.parley.coordination.config.service.ServiceFixture.TERMS;
 import static dev.parley.coordination.config.service.ServiceFixture.change;
 import static dev.parley.coordination.config.service.ServiceFixture.done;
 import static dev.parley.coordination.config.service.ServiceFixture.refused;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -14,6 +15,7 @@ import dev.parley.coordination.config.change.ChangeEffect;
 import dev.parley.coordination.config.change.ChangeRefusal;
 import dev.parley.coordination.config.change.ChangeResult;
 import dev.parley.coordination.config.change.Doubt;
+import dev.parley.coordination.config.change.Doubts;
 import dev.parley.coordination.config.change.DryRun;
 import dev.parley.coordination.config.change.Flaw;
 import dev.parley.coordination.config.change.Release;
@@ -124,6 +126,15 @@ class ConfigServiceTest {
         }
         assertEquals(
                 Optional.of(way == Way.COMMIT || way == Way.ROLLBACK ? "\"plain\"" : sealed), node.valueOf(PASSWORD));
+    }
+
+    @Test
+    void aCheckThatHasABugOrLacksMemoryLetsTheChangePass() {
+        call.hasMemory = false;
+        List<Runnable> obstructed =
+                List.of(() -> call.context().reserve(1), () -> List.of().getFirst());
+        obstructed.forEach(
+                check -> assertDoesNotThrow(() -> Doubts.unlessAllowed(call.context(), Doubt.WOULD_UNSEAL, check)));
     }
 
     @Test

@@ -74,6 +74,7 @@ public enum ProblemType {
     PATH_CONFLICT(409, "path-conflict", "A configuration entry cannot be below another one"),
     IN_ROLLOUT(409, "in-rollout", "A roll-out is changing this path"),
     WOULD_UNSEAL(409, "would-unseal", "Plain text would replace a secret"),
+    DOUBTFUL_CHANGE(409, "doubtful-change", "The change is probably not what was meant"),
     FROZEN(409, "frozen", "The configuration is frozen"),
     NEEDS_REVIEW(409, "needs-review", "The change needs a review"),
     NEEDS_ROLLOUT(409, "needs-rollout", "The change needs a staged roll-out"),

@@ -2,8 +2,8 @@ package dev.parley.http.cli.config;
 
 import dev.parley.http.cli.config.files.PlanReport;
 import dev.parley.http.cli.config.release.ChangePlan;
-import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.LiteralOption;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
         aliases = {"del", "rm", "remove"},
         description = "Deletes an entry, or all entries with a prefix. Prints the number of deleted entries. To"
                 + " delete a service with its users and roles, use parley service delete.")
-public final class ConfigDeleteCommand extends AskingCommand {
+public final class ConfigDeleteCommand extends ChangingCommand {
     @Option(names = "--prefix", description = "Delete every entry whose path begins with <path>, in one release.")
     boolean isPrefix;
 

@@ -1,7 +1,7 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
         name = "set",
         aliases = "put",
         description = "Sets an entry to a JSON value, a string or a secret. Prints the revision of the change.")
-public final class ConfigSetCommand extends AskingCommand {
+public final class ConfigSetCommand extends ChangingCommand {
     @Option(
             names = "--quorum",
             converter = OneLine.class,

@@ -3,6 +3,7 @@ package dev.parley.http.cli.config;
 import dev.parley.http.cli.config.protection.ReviewText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.EmergencyOption;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.client.NodeAnswer;
@@ -98,7 +99,7 @@ final class RolloutCommands {
             description =
                     "Starts a roll-out of a new value for one path, and prints the roll-out's id. Requires at least one"
                             + " --stage, unless a protection has default stages.")
-    static final class Start extends AskingCommand {
+    static final class Start extends ChangingCommand {
         @Mixin
         ChangeOptions change = ChangeOptions.alwaysStaged();
 

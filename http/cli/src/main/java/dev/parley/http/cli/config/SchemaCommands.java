@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import dev.parley.http.cli.config.files.PrefixSchemas;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.Listing;
@@ -35,7 +36,7 @@ public final class SchemaCommands {
             aliases = "put",
             description =
                     "Attaches a JSON Schema to all paths that begin with a prefix, and prints the revision or the id of the review.")
-    static final class Attach extends AskingCommand {
+    static final class Attach extends ChangingCommand {
         @Option(names = "--force", description = "Attach the schema even if existing values violate it.")
         boolean force;
 

@@ -58,8 +58,10 @@ public final class ChangeProblems {
             case ChangeRefusal.Invalid(Flaw flaw, Optional<String> field, String detail) ->
                 field.map(name -> Problem.of(typeOf(flaw), name, detail))
                         .orElseGet(() -> Problem.of(typeOf(flaw), detail));
-            case ChangeRefusal.Doubtful(Doubt doubt, String path, String detail) ->
-                Problem.of(typeOf(doubt), detail).with(json -> json.name("path").text(path));
+            case ChangeRefusal.Doubtful doubtful -> doubtful(doubtful);
+            case ChangeRefusal.NewerSecret(String path, String detail) ->
+                Problem.of(ProblemType.WOULD_UNSEAL, detail)
+                        .with(json -> json.name("path").text(path));
             case ChangeRefusal.Denied(RuntimeException cause) -> (Problem) cause;
             case ChangeRefusal.Rejected(List<Fault> faults) -> rejected(faults);
             case ChangeRefusal.MalformedSchema(String field, String why) ->
@@ -131,10 +133,19 @@ public final class ChangeProblems {
         };
     }
 
-    private static ProblemType typeOf(Doubt doubt) {
-        return switch (doubt) {
-            case WOULD_UNSEAL -> ProblemType.WOULD_UNSEAL;
-        };
+    /** The last sentence of a doubtful change's problem. The commands replace it with one about their option. */
+    public static String howToInsist(String kind) {
+        return " To make the change anyway, add " + ChangeRequests.ALLOW + "=" + kind + " to the request.";
+    }
+
+    private static Problem doubtful(ChangeRefusal.Doubtful refusal) {
+        Doubt doubt = refusal.doubt();
+        ProblemType type = doubt == Doubt.WOULD_UNSEAL ? ProblemType.WOULD_UNSEAL : ProblemType.DOUBTFUL_CHANGE;
+        return Problem.of(type, refusal.detail() + howToInsist(doubt.text())).with(json -> {
+            json.name("path").text(refusal.path());
+            json.name(ChangeRequests.ALLOW).text(doubt.text());
+            refusal.meant().ifPresent(meant -> json.name("meant").text(meant));
+        });
     }
 
     private static Problem restricted(Caller caller, ChangeRefusal.Restricted restricted) {

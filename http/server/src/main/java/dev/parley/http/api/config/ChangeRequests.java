@@ -1,5 +1,6 @@
 package dev.parley.http.api.config;
 
+import com.google.common.base.Splitter;
 import dev.parley.coordination.config.change.ChangeAudit;
 import dev.parley.coordination.config.change.ChangeContext;
 import dev.parley.coordination.config.change.ChangeRefusal;
@@ -24,13 +25,18 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Claimant;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Turns a request into the {@link ChangeContext} with which {@link ConfigService} works. */
 public final class ChangeRequests {
+    public static final String ALLOW = "allow";
+
+    /** Means {@code allow=would-unseal}. */
     public static final String UNSEAL = "unseal";
+
     public static final String EMERGENCY = "emergency";
     public static final String DRY_RUN = "dry_run";
     public static final String EFFECT = "effect";
@@ -45,7 +51,7 @@ public final class ChangeRequests {
         return List.of(new Need.Somewhere(writes ? Verb.WRITE : Verb.READ, AccessKind.CONFIG));
     });
 
-    private static final List<String> OVERRIDES = List.of(UNSEAL, EMERGENCY);
+    private static final List<String> OVERRIDES = List.of(ALLOW, UNSEAL, EMERGENCY);
     private static final WriteHeaders NO_HEADERS = new WriteHeaders("", "", Optional.empty(), List.of());
 
     private ChangeRequests() {}
@@ -59,8 +65,23 @@ public final class ChangeRequests {
                 new HttpEnvelope(request, headers, content),
                 new TrailAudit(request.trail()),
                 timeout,
-                overrides.flag(UNSEAL) ? Set.of(Doubt.WOULD_UNSEAL) : Set.of(),
+                allowed(overrides),
                 overrides.text(EMERGENCY));
+    }
+
+    private static Set<Doubt> allowed(Params overrides) {
+        Set<Doubt> allowed = EnumSet.noneOf(Doubt.class);
+        for (String kind :
+                Splitter.on(',').omitEmptyStrings().split(overrides.text(ALLOW).orElse(""))) {
+            allowed.add(Doubt.named(kind)
+                    .orElseThrow(() -> Problem.parameter(
+                            ALLOW,
+                            "The parameter allow takes these kinds, separated by commas: " + Doubt.list() + ".")));
+        }
+        if (overrides.flag(UNSEAL)) {
+            allowed.add(Doubt.WOULD_UNSEAL);
+        }
+        return allowed;
     }
 
     /** The context for a call that submits nothing, and waits for nothing. */

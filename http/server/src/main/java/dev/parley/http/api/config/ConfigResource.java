@@ -49,8 +49,8 @@ import java.util.stream.Stream;
 
 /** {@code /v1/config/<path>}: one entry of the configuration, changed by agreement of the members. */
 public final class ConfigResource implements Resource {
-    public static final List<String> WRITE_PARAMETERS =
-            List.of("quorum", "applied", "timeout", ChangeRequests.UNSEAL, ChangeRequests.EMERGENCY);
+    public static final List<String> WRITE_PARAMETERS = List.of(
+            "quorum", "applied", "timeout", ChangeRequests.ALLOW, ChangeRequests.UNSEAL, ChangeRequests.EMERGENCY);
     static final int COMMENT_CHARS_MAX = 1_000;
 
     private static final List<String> READ_PARAMETERS = Stream.concat(
@@ -58,8 +58,14 @@ public final class ConfigResource implements Resource {
             .toList();
 
     /** Of one path; several have their comment in the body. */
-    private static final List<String> PATH_PARAMETERS =
-            List.of("quorum", "applied", "timeout", "comment", ChangeRequests.UNSEAL, ChangeRequests.EMERGENCY);
+    private static final List<String> PATH_PARAMETERS = List.of(
+            "quorum",
+            "applied",
+            "timeout",
+            "comment",
+            ChangeRequests.ALLOW,
+            ChangeRequests.UNSEAL,
+            ChangeRequests.EMERGENCY);
 
     private final ConfigService service;
     private final LongPoll longPoll;

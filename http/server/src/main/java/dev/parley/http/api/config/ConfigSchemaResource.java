@@ -116,7 +116,7 @@ public final class ConfigSchemaResource implements Resource {
     private Answer put(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Key prefix = prefixToChange(ctx);
-        Params params = request.params(List.of("force", "timeout", ChangeRequests.EMERGENCY));
+        Params params = request.params(List.of("force", "timeout", ChangeRequests.ALLOW, ChangeRequests.EMERGENCY));
         boolean force = params.flag("force");
         Duration timeout = params.timeout();
         Conditions conditions = Conditions.of(request);

@@ -55,10 +55,11 @@ public final class ReleaseBody {
 
     /** The source that a request declares for its changes. It uses a header, because older nodes refuse unknown fields. */
     private static ChangeSource sourceOf(Request request, JsonObject body) {
-        if (body.has("restores") || body.has("rollback")) {
+        List<String> sources = request.headerLines("Parley-Source");
+        if (body.has("restores") || body.has("rollback") || sources.contains("stored")) {
             return ChangeSource.STORED;
         }
-        return request.headerLines("Parley-Source").contains("files") ? ChangeSource.FILES : ChangeSource.ENTRIES;
+        return sources.contains("files") ? ChangeSource.FILES : ChangeSource.ENTRIES;
     }
 
     private static ConfigChange change(JsonObject object) {

@@ -57,7 +57,8 @@ public final class ConfigPlanResource implements Resource {
         if (!request.caller().may(new Need.Somewhere(Verb.WRITE, AccessKind.CONFIG))) {
             request.caller().require(new Need.Somewhere(Verb.READ, AccessKind.CONFIG));
         }
-        Params params = request.params(List.of("timeout", ChangeRequests.UNSEAL, ChangeRequests.VALUES));
+        Params params =
+                request.params(List.of("timeout", ChangeRequests.ALLOW, ChangeRequests.UNSEAL, ChangeRequests.VALUES));
         JsonObject body = JsonObject.read(request, request.body(JsonObject.BODY_BYTES_MAX), Function.identity());
         String kind = kindOf(body);
         ChangeContext context =

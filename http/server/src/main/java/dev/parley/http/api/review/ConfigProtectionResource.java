@@ -91,7 +91,7 @@ public final class ConfigProtectionResource implements Resource {
 
     private Answer protect(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(PARAMETERS);
+        Params params = request.params(List.of("profiles", "prefix", "timeout", ChangeRequests.ALLOW));
         ProtectedScope.Selection selection = selection(params);
         Bytes content = request.body(BODY_BYTES_MAX);
         ProtectionPolicy policy = JsonObject.read(request, content, ConfigProtectionResource::policy);
@@ -143,7 +143,7 @@ public final class ConfigProtectionResource implements Resource {
 
     private Answer freeze(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        List<String> parameters = List.of("profiles", "prefix", "comment", "timeout");
+        List<String> parameters = List.of("profiles", "prefix", "comment", "timeout", ChangeRequests.ALLOW);
         return changeFreeze(request, parameters, () -> {
             Params params = request.params(parameters);
             var freeze = new ProtectionCommand.Freeze(selection(params), ConfigResource.comment(params));

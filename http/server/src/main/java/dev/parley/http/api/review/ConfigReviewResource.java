@@ -78,7 +78,7 @@ public final class ConfigReviewResource implements Resource {
 
     private Answer open(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Params params = request.params(List.of("quorum", "timeout", ChangeRequests.UNSEAL));
+        Params params = request.params(List.of("quorum", "timeout", ChangeRequests.ALLOW, ChangeRequests.UNSEAL));
         Duration timeout = params.timeout();
         WriteHeaders headers = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);

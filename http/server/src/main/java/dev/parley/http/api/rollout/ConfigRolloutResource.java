@@ -110,6 +110,7 @@ public final class ConfigRolloutResource implements Resource {
                 "timeout",
                 ChangeRequests.DRY_RUN,
                 ChangeRequests.EFFECT,
+                ChangeRequests.ALLOW,
                 ChangeRequests.UNSEAL,
                 ChangeRequests.EMERGENCY));
         WriteHeaders companions = WriteHeaders.of(request);

@@ -321,10 +321,18 @@ class SecretsTest {
                     server.post("/v1/config-rollouts", changes + ",\"stages\":[{\"percent\":50,\"for\":\"1h\"}]}"),
                     server.post("/v1/config-rollbacks", "{\"prefix\":\"orders/\",\"revision\":" + plain + "}"))) {
                 assertEquals("would-unseal", reply.problem());
+                assertEquals("would-unseal", reply.json().path("allow").asString());
             }
             assertEquals(
                     plain, server.put(PATH, "\"old\"", "Idempotency-Key: first").revision());
             assertEquals(stored, server.get(PATH).body());
+            assertEquals(
+                    "malformed-parameter",
+                    server.put(PATH + "?allow=would-unseal,all", "\"new\"").problem());
+            assertEquals(
+                    200,
+                    server.post("/v1/config-releases?dry_run=true&allow=would-unseal", changes + "}")
+                            .status());
             assertEquals(200, server.put(PATH + "?unseal=true", "\"new\"").status());
         }
     }

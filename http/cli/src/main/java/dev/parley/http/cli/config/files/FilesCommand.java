@@ -1,8 +1,8 @@
 package dev.parley.http.cli.config.files;
 
 import dev.parley.coordination.config.layer.LayerNames;
-import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.OwnPermissions;
 import dev.parley.http.cli.shared.client.StrictOption;
@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code plan} and {@code apply} share: their options, the comparison, and the wording of a node's refusal. */
-abstract class FilesCommand extends AskingCommand {
+abstract class FilesCommand extends ChangingCommand {
     /** Tells a node that the changes come from files, whose indices name whole lists. */
     private static final Map<String, String> HEADERS =
             Map.of("Content-Type", "application/json", "Parley-Source", "files");

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.protection;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.ListedScope;
 import dev.parley.http.cli.shared.client.Stages;
@@ -55,8 +56,8 @@ public final class ProtectionCommands {
         return String.join("; ", rules);
     }
 
-    /** A command that changes the protection or the freeze of a scope. */
-    abstract static class ScopedCommand extends AskingCommand {
+    /** A command that protects or freezes a scope. */
+    abstract static class ScopedCommand extends ChangingCommand {
         @Mixin
         ScopeOptions scope = new ScopeOptions();
 
@@ -139,7 +140,10 @@ public final class ProtectionCommands {
     }
 
     @Command(name = "unprotect", description = "Removes the protection of an environment or prefix.")
-    static final class Unprotect extends ScopedCommand {
+    static final class Unprotect extends AskingCommand {
+        @Mixin
+        ScopeOptions scope = new ScopeOptions();
+
         @Override
         public void run() {
             delete(PROTECTIONS + scope.query());
@@ -189,7 +193,10 @@ public final class ProtectionCommands {
             description =
                     "Lifts the freeze on an environment or prefix. Paused roll-outs stay paused until you run parley config"
                             + " rollout continue.")
-    static final class Unfreeze extends ScopedCommand {
+    static final class Unfreeze extends AskingCommand {
+        @Mixin
+        ScopeOptions scope = new ScopeOptions();
+
         @Override
         public void run() {
             delete(FREEZES + scope.query());

@@ -2,8 +2,8 @@ package dev.parley.http.cli.config.release;
 
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.config.files.Obstacle;
-import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A command that has a node plan a change, and then either prints the plan or publishes its release as {@code apply} does. */
-public abstract class PlannedCommand extends AskingCommand {
+public abstract class PlannedCommand extends ChangingCommand {
     @Option(
             names = {"--plan", "--dry-run"},
             description = "Print what would change, and change nothing.")
@@ -127,7 +127,7 @@ public abstract class PlannedCommand extends AskingCommand {
         return json;
     }
 
-    NodeAnswer send(String url, ObjectNode body) {
+    protected NodeAnswer send(String url, ObjectNode body) {
         return post(url, body);
     }
 

@@ -26,7 +26,7 @@ abstract class RevertingCommand extends PlannedCommand {
     private UnsealOption unseal = new UnsealOption();
 
     @Override
-    final NodeAnswer send(String url, ObjectNode body) {
+    protected final NodeAnswer send(String url, ObjectNode body) {
         return unseal.send(url, attempt -> post(attempt, body));
     }
 

@@ -37,7 +37,7 @@ public abstract class AskingCommand extends PrintingCommand {
     }
 
     /** @param path encoded already; @throws CommandFailure as {@link Endpoint#ask} */
-    public final NodeAnswer ask(String method, String path, byte[] body, Map<String, String> headers) {
+    public NodeAnswer ask(String method, String path, byte[] body, Map<String, String> headers) {
         return endpoint.ask(terminal, method, path, body, headers);
     }
 
