@@ -9,6 +9,9 @@ import java.util.stream.Collectors;
 public enum Doubt {
     /** Plain text would replace a secret. */
     WOULD_UNSEAL(CheckedBy.NODE),
+
+    /** A password would enter the history as plain text. */
+    PLAIN_PASSWORD(CheckedBy.NODE),
     ;
 
     public enum CheckedBy {
