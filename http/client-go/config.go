@@ -5,7 +5,9 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -18,7 +20,7 @@ const voteTimeout = 5 * time.Second
 type Commit struct {
 	Revision int64
 	Pending  []string // with [WaitForAll], the nodes that did not confirm in time
-	Warnings []string // what the node finds suspicious, such as a second spelling of a name; also logged
+	Warnings []string // what the node finds suspicious, such as a change that no service notices; also logged
 }
 
 // A ChangeOption modifies a change of the configuration. Each [Condition] is one, but [IfRevision] needs a change of a
@@ -30,6 +32,7 @@ type release struct {
 	request
 	fields         map[string]any
 	unchangedSince map[string]int64 // by prefix
+	allowed        []string
 }
 
 type changeOption func(*release)
@@ -63,9 +66,16 @@ func WithComment(comment string) ChangeOption {
 	return changeOption(func(r *release) { r.fields["comment"] = comment })
 }
 
+// Allow insists on a change that a node would refuse with [ErrDoubtful]. The field Doubt of that [Error] names the kind.
+// The kinds of several options add up.
+func Allow(kinds ...string) ChangeOption {
+	return changeOption(func(r *release) { r.allowed = append(r.allowed, kinds...) })
+}
+
 // SetClusterWide sets a path of the configuration to the JSON form of a value, once the nodes have voted for it. It
 // fails with [ErrRejected] if a schema or a node objects, and with [ErrProtected] if a protection or a freeze does.
-// After an error, nothing has changed, unless the error is [ErrUnknownOutcome].
+// It fails with [ErrDoubtful] if the change is probably a mistake. After an error, nothing has changed, unless the error
+// is [ErrUnknownOutcome].
 func (c *Client) SetClusterWide(ctx context.Context, path string, value any, options ...ChangeOption) (Commit, error) {
 	return c.ChangeClusterWide(ctx, map[string]any{path: value}, nil, options...)
 }
@@ -112,11 +122,26 @@ func (c *Client) ChangeClusterWide(
 		option.applyTo(&r)
 	}
 	r.body, _ = encodeValue(r.fields) // cannot fail, because the values are already encoded
-	res, err := c.call(ctx, r.request)
+	res, err := c.callAllowing(ctx, r)
 	if err != nil {
 		return Commit{}, err
 	}
 	return c.readCommit(res)
+}
+
+func (c *Client) callAllowing(ctx context.Context, r release) (*response, error) {
+	if len(r.allowed) == 0 {
+		return c.call(ctx, r.request)
+	}
+	insisting := r.request
+	insisting.query = maps.Clone(r.query)
+	insisting.query.Set("allow", strings.Join(r.allowed, ","))
+	res, err := c.call(ctx, insisting)
+	// A node of version 1.5 does not know the parameter, and has none of the newer doubts.
+	if refused := new(Error); errors.As(err, &refused) && refused.Type == "unknown-parameter" && !refused.inDoubt {
+		return c.call(ctx, r.request)
+	}
+	return res, err
 }
 
 func (c *Client) readCommit(res *response) (Commit, error) {

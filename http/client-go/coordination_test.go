@@ -77,6 +77,42 @@ func TestFailedChangeSaysWhoObjectedAndWhetherItHappened(t *testing.T) {
 	}
 }
 
+func recordingKinds(sent *record, next http.HandlerFunc) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		fmt.Fprintf(sent, "%q", r.URL.Query()["allow"])
+		next(w, r)
+	}
+}
+
+func TestDoubtfulChangeNamesItsKindAndIsNotRepeated(t *testing.T) {
+	t.Parallel()
+	var sent record
+	client := connect(t, serve(t, recordingKinds(&sent, func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusConflict)
+		io.WriteString(w, `{"type":"urn:parley:problem:doubtful-change","allow":"odd-path"}`)
+	})))
+	_, err := client.SetClusterWide(ctx, "a", 1, Allow())
+	is(t, err, ErrDoubtful)
+	equal(t, err.(*Error).Doubt, "odd-path")
+	_, err = client.DeleteClusterWide(ctx, "a", Allow("x"), Allow("y&z"))
+	is(t, err, ErrDoubtful)
+	equal(t, sent.String(), `[]["x,y&z"]`)
+}
+
+func TestOlderNodeGetsTheChangeWithoutItsKindsUnlessItMayHaveHappened(t *testing.T) {
+	t.Parallel()
+	var sent record
+	older := problem(400, "unknown-parameter")
+	client := connect(t, serve(t, recordingKinds(&sent,
+		inTurn(older, reply(`{"revision":8}`), problem(504, "unknown-outcome"), older))))
+	_, err := client.SetClusterWide(ctx, "a", 1, Allow("x"))
+	is(t, err, nil)
+	_, err = client.SetClusterWide(ctx, "a", 1, Allow("x"))
+	is(t, err, ErrUnknownOutcome)
+	equal(t, errors.Is(err, ErrDoubtful), false)
+	equal(t, sent.String(), `["x"][]["x"]["x"]`)
+}
+
 func TestSingletonCampaignsAfterPanicAndResignsOnlyWhenItsFunctionHasReturned(t *testing.T) {
 	t.Parallel()
 	var node electorate

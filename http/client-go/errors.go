@@ -23,6 +23,7 @@ var (
 	ErrLockLost    = errors.New("the lock is no longer held")
 	ErrRejected    = errors.New("the configuration was rejected")
 	ErrProtected   = errors.New("a protection or a freeze forbids the change")
+	ErrDoubtful    = errors.New("the change is probably not what was meant")
 	ErrClosed      = errors.New("the client, watch or lock is closed")
 )
 
@@ -58,6 +59,8 @@ type Error struct {
 
 	MissingPermission string // what a denied request needs, such as "write config features/checkout"
 
+	Doubt string // with [ErrDoubtful], the kind to pass to [Allow]
+
 	cause      error
 	inDoubt    bool      // a write may have been applied
 	violations *[]string // a slice would keep programs from comparing errors with ==
@@ -87,6 +90,8 @@ func (e *Error) Is(target error) bool {
 		return e.inDoubt
 	case ErrDenied:
 		return e.Status == http.StatusUnauthorized || e.Status == http.StatusForbidden
+	case ErrDoubtful:
+		return e.Doubt != ""
 	}
 	return target != nil && target == problemErrors[e.Type]
 }
@@ -98,14 +103,14 @@ func errorf(format string, args ...any) *Error {
 // refusal describes a response with an error status. It never quotes a body that is not a node's problem document.
 func refusal(node string, status int, body []byte) *Error {
 	var problem struct {
-		Type, Detail, Missing string
-		Errors                []struct{ Field, Rule string }
+		Type, Detail, Missing, Allow string
+		Errors                       []struct{ Field, Rule string }
 	}
 	_ = json.Unmarshal(body, &problem)
 	kind, ok := strings.CutPrefix(problem.Type, "urn:parley:problem:")
 	if !ok {
 		kind, problem.Detail = "", "the endpoint may be a proxy, or not a Parley node"
-		problem.Missing, problem.Errors = "", nil
+		problem.Missing, problem.Allow, problem.Errors = "", "", nil
 	}
 	var violations []string
 	for i, each := range problem.Errors {
@@ -118,6 +123,7 @@ func refusal(node string, status int, body []byte) *Error {
 		Status:            status,
 		Type:              kind,
 		MissingPermission: problem.Missing,
+		Doubt:             problem.Allow,
 		violations:        &violations,
 		cause: fmt.Errorf("%s responded with %d %s: %s",
 			node, status, cmp.Or(kind, http.StatusText(status)), problem.Detail),

@@ -135,6 +135,8 @@ export interface ChangeOptions extends WriteOptions {
   waitForAll?: boolean;
   /** The reason for the change, which the history shows. */
   comment?: string;
+  /** The kinds of doubtful changes to insist on, as `ParleyError.doubt` names them. */
+  allow?: readonly string[];
 }
 
 export interface Commit {
@@ -247,6 +249,8 @@ export class ParleyError extends Error {
   readonly missingPermission: string | undefined;
   /** What a schema or a node objects to in a change of the configuration. */
   readonly violations: readonly string[];
+  /** The kind of a change that was refused as doubtful. To make the change anyway, pass it in `allow`. */
+  readonly doubt: string | undefined;
   /** Whether a failed write can have happened. */
   readonly outcome: "not-applied" | "unknown";
 }

@@ -170,12 +170,12 @@ const backoff = (failures) => Math.min(50 * 2 ** failures, 1000);
 
 /** @param {Reply} reply an error */
 function describe({ status, body }) {
-  const { type, title, detail = "", missing, errors } = parseObject(body.toString()) ?? {};
+  const { type, title, detail = "", missing, errors, allow: doubt } = parseObject(body.toString()) ?? {};
   const code = typeof type === "string" && type.match(/^urn:parley:problem:(.+)/)?.[1];
   if (!code) return { code: "bad-response", summary: `${status}, which does not come from a Parley node` };
   const violations = Array.isArray(errors) ? errors.map(({ field, rule }) => `${field}: ${rule}`) : [];
   const further = violations.slice(0, 5).filter((violation) => !detail.includes(violation));
-  return { code, summary: [`${status} ${title}: ${detail}`, ...further].join(" "), missing, violations };
+  return { code, summary: [`${status} ${title}: ${detail}`, ...further].join(" "), missing, violations, doubt };
 }
 
 exports.Cluster = Cluster;

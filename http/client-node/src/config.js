@@ -1,5 +1,5 @@
 "use strict";
-const { hasCode } = require("./errors.js");
+const { ParleyError, hasCode } = require("./errors.js");
 const { isSection, parseObject, stringify } = require("./json.js");
 const { checkRevision, locate, writeHeaders } = require("./keys.js");
 const { checkOptions } = require("./settings.js");
@@ -47,8 +47,9 @@ class Config {
 
   /** @type {(values: api.Values, options?: api.ChangeOptions & {delete?: readonly string[]}) => Promise<api.Commit>} */
   async #release(values, options = {}) {
-    checkOptions(options, "ifRevision", "ifUnchanged", "lock", "waitForAll", "comment", "delete", "signal");
-    const { ifUnchanged, waitForAll, comment, signal } = options;
+    checkOptions(options, "ifRevision", "ifUnchanged", "lock", "waitForAll", "comment", "allow", "delete", "signal");
+    const { ifUnchanged, waitForAll, comment, allow = [], signal } = options;
+    if (!Array.isArray(allow)) throw new TypeError("allow must be an array of kinds");
     const changes = Object.entries(values).map(([path, value]) => {
       if (value === undefined) throw new TypeError(`the value of ${path} is undefined`);
       if (path.endsWith("/")) throw new TypeError(`the path ${path} must end with a name, not with a slash`);
@@ -59,7 +60,7 @@ class Config {
       prefixes: [ifUnchanged.prefix],
       since: checkRevision("since", ifUnchanged.since),
     };
-    const reply = await this.#cluster.send({
+    const reply = await this.#sendAllowing(allow, {
       method: "POST",
       path: `/v1/config-releases?applied=${waitForAll ? "all" : "none"}`,
       headers: writeHeaders(options),
@@ -71,6 +72,19 @@ class Config {
     const messages = warnings.map((/** @type {{message: string}} */ { message }) => message);
     for (const message of messages) this.#cluster.warn(`committed revision ${revision} with a warning: ${message}`);
     return { revision: BigInt(revision), pending, warnings: messages };
+  }
+
+  /** @param {readonly string[]} kinds @param {import("./cluster.js").Request} request */
+  async #sendAllowing(kinds, request) {
+    if (kinds.length === 0) return this.#cluster.send(request);
+    try {
+      return await this.#cluster.send({ ...request, path: `${request.path}&allow=${encodeURIComponent(kinds.join())}` });
+    } catch (error) {
+      // A node of version 1.5 does not know the parameter, and has none of the newer doubts.
+      const isOlder = error instanceof ParleyError && error.code === "unknown-parameter";
+      if (isOlder && error.outcome === "not-applied") return this.#cluster.send(request);
+      throw error;
+    }
   }
 }
 

@@ -4,9 +4,10 @@ class ParleyError extends Error {
   /**
    * @param {string} code
    * @param {string} message
-   * @param {{status?: number, inDoubt?: boolean, cause?: unknown, missing?: string, violations?: string[]}} [details]
+   * @param {{status?: number, inDoubt?: boolean, cause?: unknown, missing?: string, violations?: string[],
+   *   doubt?: string}} [details]
    */
-  constructor(code, message, { status, inDoubt = false, cause, missing, violations = [] } = {}) {
+  constructor(code, message, { status, inDoubt = false, cause, missing, violations = [], doubt } = {}) {
     super(inDoubt ? `${message} (the write may have been applied)` : message, cause === undefined ? {} : { cause });
     // Programs recognise an aborted call by this name, as they do with Node.js's own modules.
     this.name = code === "aborted" ? "AbortError" : "ParleyError";
@@ -14,6 +15,7 @@ class ParleyError extends Error {
     this.status = status;
     this.missingPermission = missing;
     this.violations = violations;
+    this.doubt = doubt;
     /** @type {"unknown" | "not-applied"} */
     this.outcome = inDoubt ? "unknown" : "not-applied";
   }

@@ -7,6 +7,7 @@ const { clientOf, eventually, fakeNode, problem } = require("./fake-node.js");
 
 const granted = () => ({ body: { id: "9", token: 7 } });
 const count = (node, method) => node.requests.filter((request) => request.method === method).length;
+const allowedKinds = (node) => node.requests.map(({ query }) => query.get("allow"));
 
 describe("coordination", { concurrency: true }, () => {
   it("a change carries exact numbers and its options, and reports pending nodes", async (t) => {
@@ -51,6 +52,28 @@ describe("coordination", { concurrency: true }, () => {
     await assert.rejects(config.setClusterWide("a", 1), { code: "unavailable", outcome: "unknown" });
   });
 
+  it("a doubtful change names its kind, and is not repeated", async (t) => {
+    const doubtful = problem(409, "doubtful-change");
+    doubtful.body.allow = "odd-path";
+    const node = await fakeNode(t, () => doubtful);
+    const { config } = clientOf(t, [node]);
+    const refusal = { code: "doubtful-change", doubt: "odd-path", outcome: "not-applied" };
+    await assert.rejects(config.setClusterWide("a", 1, { allow: [] }), refusal);
+    await assert.rejects(config.setClusterWide({ a: 1 }, { allow: ["x", "y&z"] }), refusal);
+    await assert.rejects(config.delete("a", { allow: ["x"] }), refusal);
+    assert.deepEqual(allowedKinds(node), [null, "x,y&z", "x"]);
+  });
+
+  it("an older node gets the change without its kinds, unless it may have happened", async (t) => {
+    const older = problem(400, "unknown-parameter");
+    const replies = [older, { body: { revision: 8 } }, "reset"];
+    const node = await fakeNode(t, () => replies.shift() ?? older);
+    const { config } = clientOf(t, [node]);
+    assert.equal((await config.setClusterWide("a", 1, { allow: ["x"] })).revision, 8n);
+    await assert.rejects(config.setClusterWide("a", 1, { allow: ["x"] }), { doubt: undefined, outcome: "unknown" });
+    assert.deepEqual(allowedKinds(node), ["x", null, "x", "x"]);
+  });
+
   it("wrong arguments send nothing", async (t) => {
     const node = await fakeNode(t, granted);
     const client = clientOf(t, [node]);
@@ -61,6 +84,7 @@ describe("coordination", { concurrency: true }, () => {
     await assert.rejects(client.oncePer("a", 3600, granted), RangeError);
     await assert.rejects(client.config.setClusterWide("a", 1, { if_revision: 1 }), /no option if_revision/);
     await assert.rejects(client.config.setClusterWide("a/", 1), TypeError);
+    await assert.rejects(client.config.setClusterWide("a", 1, { allow: "odd-path" }), /array of kinds/);
     await assert.rejects(client.register("a", "a:1", { TTL: 3000 }), TypeError);
     await assert.rejects(client.register("a", ""), TypeError);
     assert.deepEqual(node.requests, []);

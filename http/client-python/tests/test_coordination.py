@@ -5,6 +5,7 @@ import json
 import math
 import queue
 import threading
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 from fake_node import DROP, LockService, eventually, problem
@@ -41,6 +42,34 @@ def test_a_failed_change_says_who_objected_and_whether_it_happened(node, client)
         assert raised.value.outcome == outcome
 
 
+def allowed_kinds(node):
+    return [parse_qs(urlsplit(request.path).query, keep_blank_values=True).get("allow") for request in node.requests]
+
+
+def test_a_doubtful_change_names_its_kind_and_is_not_repeated(node, client):
+    status, headers, body = problem(409, "doubtful-change")
+    node.script((status, headers, body | {"allow": "odd-path"}))
+    for call in (
+        lambda: client.config.set_cluster_wide("a", 1, allow=[]),
+        lambda: client.config.set_cluster_wide({"a": 1}, allow=["x", "y&z"]),
+        lambda: client.config.delete("a", allow=["x"]),
+    ):
+        with pytest.raises(parley.ConfigError) as raised:
+            call()
+        assert (raised.value.doubt, raised.value.outcome) == ("odd-path", "not-applied")
+    assert allowed_kinds(node) == [None, ["x,y&z"], ["x"]]
+
+
+def test_an_older_node_gets_the_change_without_its_kinds_unless_it_may_have_happened(node, client):
+    older = problem(400, "unknown-parameter")
+    node.script(older, (200, {}, {"revision": 8}), DROP, older)
+    assert client.config.set_cluster_wide("a", 1, allow=["x"]).revision == 8
+    with pytest.raises(parley.ParleyError) as raised:
+        client.config.set_cluster_wide("a", 1, allow=["x"])
+    assert (raised.value.doubt, raised.value.outcome) == (None, "unknown")
+    assert allowed_kinds(node) == [["x"], None, ["x"], ["x"]]
+
+
 def test_wrong_arguments_send_nothing(node, client):
     for call in (
         lambda: client.config.set_cluster_wide("a"),
@@ -50,6 +79,7 @@ def test_wrong_arguments_send_nothing(node, client):
         lambda: client.once_per("a", 1.5, print),
         lambda: client.once_per("a", 60, lambda: None),
         lambda: client.config.set_cluster_wide("a/", 1),
+        lambda: client.config.set_cluster_wide("a", 1, allow="odd-path"),
         lambda: client.register("a", ""),
     ):
         with pytest.raises((TypeError, ValueError)):

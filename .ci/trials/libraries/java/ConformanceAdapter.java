@@ -99,6 +99,7 @@ public final class ConformanceAdapter {
             boolean isUnknown = failure instanceof ParleyException known && known.outcome() == ParleyException.Outcome.UNKNOWN;
             reply.put("ok", false).put("error", failure.getMessage()).put("outcome", isUnknown ? "unknown" : "not-applied");
             reply.put("type", failure instanceof ParleyException known && !known.type().isEmpty() ? known.type() : null);
+            reply.put("doubt", failure instanceof ParleyException known ? known.doubt().orElse(null) : null);
         }
         return reply;
     }
@@ -176,6 +177,9 @@ public final class ConformanceAdapter {
         ClusterConfig config = request.path("wait_for_all").asBoolean(false) ? parley.config().waitingForAll() : parley.config();
         if (request.has("if_revision")) {
             config = config.ifRevision(request.path("if_revision").asLong(0));
+        }
+        for (JsonNode kind : request.path("allow")) {
+            config = config.allowing(kind.asString(""));
         }
         config = fence(request).map(config::fencedBy).orElse(config);
         Map<String, JsonNode> values = new HashMap<>();

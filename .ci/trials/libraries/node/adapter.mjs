@@ -92,8 +92,8 @@ const operations = {
     await typed.close();
     return typed.current.db;
   },
-  "set-cluster-wide"({ changes, if_revision: ifRevision, wait_for_all: waitForAll }) {
-    const options = { ifRevision, waitForAll };
+  "set-cluster-wide"({ changes, if_revision: ifRevision, wait_for_all: waitForAll, allow }) {
+    const options = { ifRevision, waitForAll, allow };
     const entries = Object.entries(changes);
     if (entries.length === 1) {
       const [[path, value]] = entries;
@@ -129,7 +129,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   try {
     emit({ id: request.id, ok: true, ...(await operations[request.op](request)) });
   } catch (error) {
-    emit({ id: request.id, ok: false, error: error.message, outcome: error.outcome, type: error.code });
+    emit({ id: request.id, ok: false, error: error.message, outcome: error.outcome, type: error.code, doubt: error.doubt });
   }
 }
 await parley.close();

@@ -166,4 +166,4 @@ with parley.Client(timeout=float(os.environ.get("ADAPTER_TIMEOUT", "30"))) as cl
         try:
             emit(id=number, ok=True, **getattr(adapter, operation)(**request) or {})
         except parley.ParleyError as error:
-            emit(id=number, ok=False, error=str(error), outcome=error.outcome, type=error.type)
+            emit(id=number, ok=False, error=str(error), outcome=error.outcome, type=error.type, doubt=error.doubt)

@@ -2,12 +2,14 @@
 
 import json
 import logging
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
+from urllib.parse import quote
 
 from ._errors import ParleyError
 from ._failover import Cluster
+from ._http import Reply
 from ._keys import locate, write_headers
 from ._lock import Lock
 
@@ -30,7 +32,7 @@ class Commit:
     pending: tuple[str, ...]
     """With `wait_for_all`, the nodes that did not confirm in time. The change is committed nevertheless."""
     warnings: tuple[str, ...] = ()
-    """What the node finds suspicious, such as a second spelling of a name. The library also logs these."""
+    """What the node finds suspicious, such as a change that no service notices. The library also logs these."""
 
 
 class Config:
@@ -61,16 +63,20 @@ class Config:
         lock: Lock | None = None,
         wait_for_all: bool = False,
         comment: str = "",
+        allow: Sequence[str] = (),
     ) -> Commit:
         """Sets a path to a JSON value, or all paths of a mapping. Returns once the change is committed.
 
         The paths in `delete` are deleted in the same change. `if_revision` is a condition on a single path, and
-        `if_unchanged` is a prefix below which nothing may have changed after a revision.
+        `if_unchanged` is a prefix below which nothing may have changed after a revision. `allow` lists the kinds
+        of doubtful changes to insist on, as `ParleyError.doubt` names them.
         """
         if isinstance(path, str) == (value is _NO_VALUE):
             raise TypeError("pass either a path and a value, or a mapping from paths to values")
         if isinstance(delete, str):
             raise TypeError("delete must be a list of paths")
+        if isinstance(allow, str):
+            raise TypeError("allow must be a list of kinds")
         values = {path: value} if isinstance(path, str) else path
         for name in values:
             if name.endswith("/"):
@@ -84,7 +90,12 @@ class Config:
         # The node gives up before the client does, because only the node knows what became of the change.
         timeout = min(_VOTE_TIMEOUT, self._cluster.timeout / 2)
         target = f"/v1/config-releases?applied={'all' if wait_for_all else 'none'}&timeout={round(timeout * 1000)}ms"
-        result = self._cluster.send("POST", target, write_headers(if_revision, lock), body, attempt=timeout + 1).json()
+        headers = write_headers(if_revision, lock)
+
+        def send(parameter: str) -> Reply:
+            return self._cluster.send("POST", target + parameter, headers, body, attempt=timeout + 1)
+
+        result = _send_allowing(send, allow).json()
         warnings = tuple(warning["message"] for warning in result.get("warnings", ()))
         for warning in warnings:
             _log.warning("committed revision %d with a warning: %s", result["revision"], warning)
@@ -93,3 +104,14 @@ class Config:
     def delete(self, path: str, **options: Any) -> Commit:
         """Deletes an entry if it exists. The options are those of `set_cluster_wide`."""
         return self.set_cluster_wide({}, delete=[path], **options)
+
+
+def _send_allowing(send: Callable[[str], Reply], kinds: Sequence[str]) -> Reply:
+    if kinds:
+        try:
+            return send(f"&allow={quote(','.join(kinds), safe='')}")
+        except ParleyError as error:
+            # A node of version 1.5 does not know the parameter, and has none of the newer doubts.
+            if (error.type, error.outcome) != ("unknown-parameter", "not-applied"):
+                raise
+    return send("")

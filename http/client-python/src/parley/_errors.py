@@ -16,6 +16,8 @@ class ParleyError(Exception):
     """The permission that the request needs, such as `write config features/checkout`."""
     violations: tuple[str, ...] = ()
     """What a schema or a node objects to in a change of the configuration."""
+    doubt: str | None = None
+    """The kind of a change that was refused as doubtful. To make the change anyway, pass it in `allow`."""
 
 
 class UnavailableError(ParleyError, ConnectionError):
@@ -31,7 +33,7 @@ class ConflictError(ParleyError):
 
 
 class ConfigError(ParleyError, ValueError):
-    """The program rejected the configuration at its start, or a schema or a node rejected a change."""
+    """The program rejected the configuration at its start, or the cluster found a change invalid or doubtful."""
 
 
 class LockTimeoutError(ParleyError, TimeoutError):

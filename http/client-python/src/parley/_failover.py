@@ -16,7 +16,8 @@ from ._http import CANCEL_INTERVAL, CancelledError, Node, Reply
 from ._settings import Credentials
 
 _REFUSALS = {401: AccessError, 403: AccessError, 409: ConflictError, 412: ConflictError}
-_REFUSALS_BY_TYPE = {"rejected": ConfigError, "too-few-votes": UnavailableError}
+# A doubtful change is no ConflictError, because programs repeat a write after a conflict.
+_REFUSALS_BY_TYPE = {"rejected": ConfigError, "doubtful-change": ConfigError, "too-few-votes": UnavailableError}
 # The cluster remembers these refusals by the Idempotency-Key, so they also settle the earlier attempts.
 _FINAL_STATUSES = (404, 409, 412, 428)
 
@@ -124,6 +125,7 @@ def _refusal(node: Node, reply: Reply) -> ParleyError:
     error = error_class(f"{node.url.geturl()} responded with {reply.status} {detail}")
     error.status, error.type = reply.status, kind or None
     error.missing_permission, error.violations = problem.get("missing"), violations
+    error.doubt = problem.get("allow") if kind else None
     return error
 
 

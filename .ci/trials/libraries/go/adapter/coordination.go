@@ -40,7 +40,7 @@ func (a *adapter) coordinate(ctx context.Context, req request) (reply object, er
 }
 
 func (a *adapter) change(ctx context.Context, req request) (parley.Commit, error) {
-	var options []parley.ChangeOption
+	options := []parley.ChangeOption{parley.Allow(req.Allow...)}
 	if req.IfRevision != nil {
 		options = append(options, parley.IfRevision(*req.IfRevision))
 	}

@@ -27,7 +27,7 @@ type request struct {
 	Changes                        object
 	Term                           int64
 	WaitForAll                     bool `json:"wait_for_all"`
-	Profiles                       []string
+	Profiles, Allow                []string
 	Timeout, TTL, Wait, Period     float64
 	Healthy                        bool
 	IfRevision                     *int64 `json:"if_revision"`
@@ -84,7 +84,7 @@ func main() {
 				reply["outcome"] = "unknown"
 			}
 			if failure := new(parley.Error); errors.As(err, &failure) {
-				reply["type"] = failure.Type
+				reply["type"], reply["doubt"] = failure.Type, failure.Doubt
 			}
 		}
 		a.print(reply)

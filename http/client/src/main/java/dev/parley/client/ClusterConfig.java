@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +31,7 @@ public final class ClusterConfig {
      * A change that is in force.
      *
      * @param pending the nodes that did not confirm in time that they have applied the change; empty without {@link #waitingForAll}
-     * @param warnings the node's warnings, for example that the change alters the type of a value. The client also logs them
+     * @param warnings the node's warnings, for example that no service gets a different value. The client also logs them
      */
     public record Commit(long revision, List<String> pending, List<String> warnings) {}
 
@@ -44,12 +45,13 @@ public final class ClusterConfig {
     private final FenceSet fences;
     private final Map<String, Long> unchangedSince;
     private final boolean waitsForAll;
+    private final List<String> allowed;
 
     /** The members that a release has besides its changes. */
     private final ObjectNode fields;
 
     ClusterConfig(Nodes nodes) {
-        this(nodes, OptionalLong.empty(), FenceSet.NONE, Map.of(), false, NodeReply.JSON.createObjectNode());
+        this(nodes, OptionalLong.empty(), FenceSet.NONE, Map.of(), false, List.of(), NodeReply.JSON.createObjectNode());
     }
 
     private ClusterConfig(
@@ -58,12 +60,14 @@ public final class ClusterConfig {
             FenceSet fences,
             Map<String, Long> unchangedSince,
             boolean waitsForAll,
+            List<String> allowed,
             ObjectNode fields) {
         this.nodes = nodes;
         this.requiredRevision = requiredRevision;
         this.fences = fences;
         this.unchangedSince = unchangedSince;
         this.waitsForAll = waitsForAll;
+        this.allowed = allowed;
         this.fields = fields;
     }
 
@@ -74,7 +78,8 @@ public final class ClusterConfig {
      * @param revision 0 if the entry must not exist
      */
     public ClusterConfig ifRevision(long revision) {
-        return new ClusterConfig(nodes, OptionalLong.of(revision), fences, unchangedSince, waitsForAll, fields);
+        return new ClusterConfig(
+                nodes, OptionalLong.of(revision), fences, unchangedSince, waitsForAll, allowed, fields);
     }
 
     /**
@@ -89,7 +94,7 @@ public final class ClusterConfig {
         ObjectNode more = fields.deepCopy();
         ArrayNode all = more.putObject("unchanged").put("since", oldest).putArray("prefixes");
         revisions.keySet().forEach(all::add);
-        return new ClusterConfig(nodes, requiredRevision, fences, revisions, waitsForAll, more);
+        return new ClusterConfig(nodes, requiredRevision, fences, revisions, waitsForAll, allowed, more);
     }
 
     /**
@@ -97,18 +102,31 @@ public final class ClusterConfig {
      * locks remain, and an earlier fence of the same lock is replaced.
      */
     public ClusterConfig fencedBy(HeldLock lock) {
-        return new ClusterConfig(nodes, requiredRevision, fences.with(lock), unchangedSince, waitsForAll, fields);
+        return new ClusterConfig(
+                nodes, requiredRevision, fences.with(lock), unchangedSince, waitsForAll, allowed, fields);
     }
 
     /** Returns a view whose changes wait a few seconds for all nodes to apply them, and name the others in {@link Commit#pending}. */
     public ClusterConfig waitingForAll() {
-        return new ClusterConfig(nodes, requiredRevision, fences, unchangedSince, true, fields);
+        return new ClusterConfig(nodes, requiredRevision, fences, unchangedSince, true, allowed, fields);
     }
 
     /** Returns a view whose changes have this comment in the history. */
     public ClusterConfig withComment(String comment) {
         ObjectNode more = fields.deepCopy().put("comment", comment);
-        return new ClusterConfig(nodes, requiredRevision, fences, unchangedSince, waitsForAll, more);
+        return new ClusterConfig(nodes, requiredRevision, fences, unchangedSince, waitsForAll, allowed, more);
+    }
+
+    /**
+     * Returns a view that insists on changes which a node would refuse as doubtful. The kinds of earlier calls remain allowed.
+     *
+     * @param kinds as {@link ParleyException#doubt} names them
+     */
+    public ClusterConfig allowing(String... kinds) {
+        List<String> more = Stream.concat(allowed.stream(), List.of(kinds).stream())
+                .distinct()
+                .toList();
+        return new ClusterConfig(nodes, requiredRevision, fences, unchangedSince, waitsForAll, more, fields);
     }
 
     /**
@@ -176,7 +194,7 @@ public final class ClusterConfig {
     private Commit commit(ClientRequest request) {
         ClientRequest conditional =
                 fences.addTo(requiredRevision.isPresent() ? request.ifRevision(requiredRevision.getAsLong()) : request);
-        NodeReply reply = nodes.send(waitsForAll ? conditional.withParameter("applied=all") : conditional);
+        NodeReply reply = sendAllowing(waitsForAll ? conditional.withParameter("applied=all") : conditional);
         List<String> pending = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         if (reply.status() != 204) {
@@ -186,6 +204,22 @@ public final class ClusterConfig {
         reply.headers().firstValue("Parley-Warnings").ifPresent(header -> warnings.addAll(messagesIn(header)));
         warnings.forEach(warning -> BackgroundLoop.LOG.log(Level.WARNING, warning));
         return new Commit(reply.number("Parley-Revision"), List.copyOf(pending), List.copyOf(warnings));
+    }
+
+    private NodeReply sendAllowing(ClientRequest request) {
+        if (allowed.isEmpty()) {
+            return nodes.send(request);
+        }
+        try {
+            return nodes.send(request.withParameter("allow=" + ClientRequest.encode(String.join(",", allowed))));
+        } catch (ParleyException refused) {
+            // A node of version 1.5 does not know the parameter, and has none of the newer doubts.
+            if (refused.type().equals("unknown-parameter")
+                    && refused.outcome() == ParleyException.Outcome.NOT_APPLIED) {
+                return nodes.send(request);
+            }
+            throw refused;
+        }
     }
 
     /** The response to a deletion has no body, so its warnings are in a header. */

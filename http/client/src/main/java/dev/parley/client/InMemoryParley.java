@@ -80,6 +80,14 @@ public final class InMemoryParley implements AutoCloseable {
         cluster.declarePlugInKinds(List.of(kinds));
     }
 
+    /**
+     * Refuses later changes of a path as doubtful, unless they {@linkplain ClusterConfig#allowing allow} this kind. The stand-in doubts no
+     * other change.
+     */
+    public void declareDoubtful(String path, String kind) {
+        cluster.declareDoubtful(path, kind);
+    }
+
     /** Ends all locks, terms and registrations, as a long pause would. Their fences fail at once, and their holders notice within 2 s. */
     public void expireLeases() {
         cluster.expireLeases();

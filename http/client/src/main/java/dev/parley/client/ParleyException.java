@@ -98,6 +98,11 @@ public final class ParleyException extends RuntimeException {
         return Optional.ofNullable(problem().path("missing").stringValue(null));
     }
 
+    /** The kind of a change that was refused as doubtful. To make the change anyway, pass it to {@link ClusterConfig#allowing}. */
+    public Optional<String> doubt() {
+        return Optional.ofNullable(problem().path("allow").stringValue(null));
+    }
+
     /** Why a value was refused, each as {@code <path>: <rule>}. If a node voted against the value, the rule begins with that node's name. */
     public List<String> violations() {
         return violations(problem());

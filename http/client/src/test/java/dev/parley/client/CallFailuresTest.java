@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -59,6 +60,64 @@ class CallFailuresTest {
                     assertThrows(ParleyException.class, () -> parley.config().setClusterWide("a", 1));
 
             assertEquals(ParleyException.Outcome.UNKNOWN, failure.outcome());
+        }
+    }
+
+    @Test
+    void aDoubtfulChangeNamesItsKindAndIsNotRepeated() {
+        try (var node = FakeNode.start(json(409, "{'type':'doubtful-change','allow':'odd-path'}"));
+                var parley = ParleyClient.of(node.url())) {
+            ClusterConfig insisting =
+                    parley.config().allowing("x").withComment("c").allowing("y&z", "x");
+            for (Executable call : List.<Executable>of(
+                    () -> parley.config().allowing().setClusterWide("a", 1),
+                    () -> insisting.setClusterWide("a", 1),
+                    () -> insisting.delete("a"),
+                    () -> insisting.setClusterWide(Map.of("a", 1)))) {
+                var refusal = assertThrows(ParleyException.class, call);
+                assertEquals(Optional.of("odd-path"), refusal.doubt());
+                assertEquals(ParleyException.Outcome.NOT_APPLIED, refusal.outcome());
+            }
+
+            assertEquals(
+                    List.of(
+                            "PUT /v1/config/a",
+                            "PUT /v1/config/a?comment=c&allow=x%2Cy%26z",
+                            "DELETE /v1/config/a?comment=c&allow=x%2Cy%26z",
+                            "POST /v1/config-releases?allow=x%2Cy%26z"),
+                    node.requests());
+        }
+    }
+
+    @Test
+    void anOlderNodeGetsTheChangeWithoutItsKindsUnlessItMayHaveHappened() {
+        FakeNode.Answer older = FakeNode.problem(400, "unknown-parameter");
+        try (var node = FakeNode.start(older, FakeNode.of(200, "{}"), FakeNode.broken(), older);
+                var parley = ParleyClient.of(node.url())) {
+            ClusterConfig insisting = parley.config().allowing("x");
+            insisting.setClusterWide("a", 1);
+            var failure = assertThrows(ParleyException.class, () -> insisting.setClusterWide("a", 1));
+
+            assertEquals(ParleyException.Outcome.UNKNOWN, failure.outcome());
+            assertEquals(Optional.empty(), failure.doubt());
+            String allowing = "PUT /v1/config/a?allow=x";
+            assertEquals(List.of(allowing, "PUT /v1/config/a", allowing, allowing), node.requests());
+        }
+    }
+
+    @Test
+    void theStandInRefusesADeclaredDoubtUntilItsKindIsAllowed() {
+        try (var cluster = new InMemoryParley()) {
+            ClusterConfig config = cluster.client().config();
+            cluster.declareDoubtful("a", "odd-path");
+            var refusal = assertThrows(
+                    ParleyException.class, () -> config.allowing("odd").setClusterWide(Map.of("a", 1, "b", 1)));
+            assertEquals(Optional.of("odd-path"), refusal.doubt());
+            assertEquals(Optional.empty(), config.get("b", Integer.class));
+
+            config.setClusterWide("b", 2);
+            config.allowing("odd", "odd-path").setClusterWide("a", 3);
+            assertEquals(3, config.get("a", Integer.class).orElseThrow().value());
         }
     }
 

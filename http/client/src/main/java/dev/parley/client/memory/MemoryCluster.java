@@ -63,6 +63,15 @@ public final class MemoryCluster {
         }
     }
 
+    public void declareDoubtful(String path, String kind) {
+        lock.lock();
+        try {
+            config.declareDoubtful(path, kind);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     public void expireLeases() {
         lock.lock();
         try {

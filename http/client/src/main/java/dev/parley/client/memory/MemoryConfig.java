@@ -1,6 +1,8 @@
 package dev.parley.client.memory;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -12,10 +14,15 @@ import tools.jackson.databind.node.ObjectNode;
 final class MemoryConfig {
     private final MemoryKeyspace entries;
     private final AtomicLong revision;
+    private final Map<String, String> doubtsByPath = new HashMap<>();
 
     MemoryConfig(MemoryKeyspace entries, AtomicLong revision) {
         this.entries = entries;
         this.revision = revision;
+    }
+
+    void declareDoubtful(String path, String kind) {
+        doubtsByPath.put(path, kind);
     }
 
     MemoryResponse serveEntry(MemoryRequest request) {
@@ -52,6 +59,7 @@ final class MemoryConfig {
         for (JsonNode change : changes) {
             String path = change.path("path").asString("");
             request.checkPrecondition(entries.get(path).path("mod_revision").asLong(0));
+            checkDoubt(request, path);
             if (change.has("value")) {
                 paths.add(path);
             } else {
@@ -71,5 +79,15 @@ final class MemoryConfig {
             }
         }
         return MemoryResponse.ok(MemoryResponse.object());
+    }
+
+    private void checkDoubt(MemoryRequest request, String path) {
+        String kind = doubtsByPath.get(path);
+        if (kind != null && !List.of(request.parameter("allow").split(",", -1)).contains(kind)) {
+            ObjectNode problem = MemoryResponse.object()
+                    .put("allow", kind)
+                    .put("detail", "The test has declared a change of " + path + " doubtful.");
+            throw new MemoryRefusal(409, "doubtful-change", problem);
+        }
     }
 }
