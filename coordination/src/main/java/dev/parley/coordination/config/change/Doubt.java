@@ -10,6 +10,27 @@ public enum Doubt {
     /** Plain text would replace a secret. */
     WOULD_UNSEAL(CheckedBy.NODE),
 
+    /** A file's content is in another format than its name says. */
+    WRONG_FORMAT(CheckedBy.COMMAND),
+
+    /** A file would fill the layer of another service or environment than it was written for. */
+    WRONG_LAYER(CheckedBy.COMMAND),
+
+    /** A value is encrypted for another tool, and services would get the encrypted text. */
+    ENCRYPTED_VALUE(CheckedBy.COMMAND),
+
+    /** A file's parser reads something other than what its author sees, such as 668 for {@code 01234}. */
+    MISREAD_VALUE(CheckedBy.COMMAND),
+
+    /** A reference in an env file would not get the value that the files define for it. */
+    UNEXPANDED_REFERENCE(CheckedBy.COMMAND),
+
+    /** A document of a file would be left out. */
+    SKIPPED_DOCUMENT(CheckedBy.COMMAND),
+
+    /** Readers would miss the values of a profile that Spring activates through a group. */
+    PROFILE_GROUP(CheckedBy.COMMAND),
+
     /** A password would enter the history as plain text. */
     PLAIN_PASSWORD(CheckedBy.NODE),
     ;
