@@ -153,6 +153,16 @@ public final class HashingStateMap implements StateMap, ReadThrough {
         if (former.isPresent() && former.get() instanceof Version.Live replaced) {
             digest = digest.minus(LeafCodec.item(hasher, keyspace, key, replaced));
         }
+        write(known, keyspace, key, version);
+    }
+
+    /** Saves {@link #put} the search for a former version, for a key that the caller knows to be missing at the newest revision. */
+    public void create(Keyspace keyspace, Key key, Version version) {
+        frontier();
+        write(touched(keyspace, key), keyspace, key, version);
+    }
+
+    private void write(Touched known, Keyspace keyspace, Key key, Version version) {
         Optional<Hash> item = LeafCodec.item(hasher, keyspace, key, version);
         if (item.isPresent()) {
             digest = digest.plus(item.get());

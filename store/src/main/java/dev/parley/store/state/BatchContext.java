@@ -67,7 +67,7 @@ final class BatchContext {
         this.writerMillis = writerMillis;
     }
 
-    StateMap map() {
+    HashingStateMap map() {
         return map;
     }
 

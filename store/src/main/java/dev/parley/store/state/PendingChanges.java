@@ -271,12 +271,13 @@ final class PendingChanges {
                 if (gains.isEmpty()) {
                     gains = new TreeMap<>();
                 }
-                gains.merge(from.lease(), -from.weight(), Integer::sum);
-                gains.merge(to.lease(), to.weight(), Integer::sum);
+                if (from.lease() != LeaseId.NONE) {
+                    gains.merge(from.lease(), -from.weight(), Integer::sum);
+                }
+                if (to.lease() != LeaseId.NONE) {
+                    gains.merge(to.lease(), to.weight(), Integer::sum);
+                }
             }
-        }
-        if (!gains.isEmpty()) {
-            gains.remove(LeaseId.NONE);
         }
         return gains;
     }
@@ -320,7 +321,11 @@ final class PendingChanges {
         if (version instanceof Tombstone && !former.exists()) {
             return; // put and deleted again within this very command
         }
-        run.map().put(Keyspace.KV, key, version);
+        if (former.exists()) {
+            run.map().put(Keyspace.KV, key, version);
+        } else {
+            run.map().create(Keyspace.KV, key, version);
+        }
         changes.add(new Change(Keyspace.KV, key));
         long lease = Numbers.of(version).lease();
         if (former.lease() != lease) {

@@ -8,17 +8,19 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.state.PendingChanges.Numbers;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Leases;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings keys back to what they were. A key that has the value, content type and lease it had then is left alone. So is a key whose
@@ -39,14 +41,30 @@ final class RestoreHandler {
         return new Progress(run, restore).restore(author);
     }
 
+    /**
+     * A key as it is now.
+     *
+     * @param kept null if the value must be read again, because the values of a range may not fit into the heap together
+     */
+    private record Current(
+            Key key, Numbers numbers, @Nullable Live kept) {}
+
+    /** Lists the keys that are live now, and then walks that list along the scan of the earlier revision. Both are sorted. */
     private static final class Progress {
+        private static final int KEPT_BYTES_MAX = 4 << 20;
+
         private final BatchContext run;
         private final Command.Restore restore;
         private final PendingChanges pending;
         private final boolean keepsLeases;
-        private final Map<Key, Numbers> earlier = new HashMap<>();
-        private final Map<Key, Numbers> current = new HashMap<>();
+        private final Deque<Current> current = new ArrayDeque<>();
         private final Map<Long, Boolean> survivingLeases = new HashMap<>();
+
+        /** Where the next command must go on; empty while this one can reach the end of the range. */
+        private Optional<Bytes> next = Optional.empty();
+
+        private int scannedKeys;
+        private long scannedBytes;
         private long restored;
         private long deleted;
         private long skipped;
@@ -60,79 +78,83 @@ final class RestoreHandler {
         }
 
         Outcome restore(String author) {
-            TreeSet<Key> keys = new TreeSet<>();
-            Optional<Bytes> next = collect(keys, earlier, restore.revision());
-            Optional<Bytes> alsoNext = collect(keys, current, run.revision());
-            if (next.isEmpty() || alsoNext.isPresent() && alsoNext.get().compareTo(next.get()) < 0) {
-                next = alsoNext;
-            }
-            for (Key key : keys) {
-                if (next.isPresent() && key.bytes().compareTo(next.get()) >= 0) {
-                    break; // there may be keys before it that were not collected
+            scan(
+                    run.revision(),
+                    (key, now) -> current.add(
+                            new Current(key, Numbers.of(now), scannedBytes <= KEPT_BYTES_MAX ? now : null)));
+            scan(restore.revision(), (key, then) -> {
+                deleteWhile(added -> added.compareTo(key) < 0);
+                if (!admits(key)) {
+                    return false;
                 }
-                if (isFull()) {
-                    next = Optional.of(key.bytes());
-                    break;
-                }
-                bringBack(key);
-            }
-            Optional<Bytes> rest = next;
+                boolean exists = !current.isEmpty() && current.element().key().equals(key);
+                bringBack(then, exists ? current.remove() : new Current(key, Numbers.OF_MISSING, null));
+                return true;
+            });
+            deleteWhile(added -> true);
             return pending.refusal()
-                    .orElseGet(() -> new Outcome.Restored(pending.commit(author), restored, deleted, rest, skipped));
+                    .orElseGet(() -> new Outcome.Restored(pending.commit(author), restored, deleted, next, skipped));
         }
 
-        /** Adds the first keys that are live at the revision, and their numbers. @return what begins behind them, if there are more */
-        private Optional<Bytes> collect(TreeSet<Key> keys, Map<Key, Numbers> numbers, long revision) {
-            List<Key> found = new ArrayList<>();
-            long[] bytes = {0};
-            if (!restore.range().isEmpty()) {
-                run.map().scan(Keyspace.KV, restore.range(), revision, false, (key, live) -> {
-                    found.add(key);
-                    numbers.put(key, Numbers.of(live));
-                    bytes[0] += live.value().size();
-                    return isWithinBounds(found.size(), bytes[0]);
-                });
-            }
-            keys.addAll(found);
-            if (isWithinBounds(found.size(), bytes[0])) {
-                return Optional.empty();
-            }
-            byte[] last = found.getLast().bytes().unsafeArray();
-            return Optional.of(Bytes.wrap(Arrays.copyOf(last, last.length + 1)));
-        }
-
-        private static boolean isWithinBounds(int keys, long valueBytes) {
-            return keys <= Limits.KEYS_PER_RESTORE_MAX && valueBytes <= Limits.VALUE_BYTES_COMPARED_MAX;
-        }
-
-        private boolean isFull() {
-            return restored + deleted == Limits.KEYS_PER_COMMAND_MAX
-                    || valueBytes >= Limits.VALUE_BYTES_PER_RESTORE_MAX;
-        }
-
-        private void bringBack(Key key) {
-            Numbers then = earlier.getOrDefault(key, Numbers.OF_MISSING);
-            Numbers now = current.getOrDefault(key, Numbers.OF_MISSING);
-            if (then.equals(now)) {
+        /** Visits as many of the keys that are live at the revision as one command may compare. */
+        private void scan(long revision, MapView.Visitor visitor) {
+            if (restore.range().isEmpty()) {
                 return;
             }
-            pending.found(key, now);
-            if (!then.exists()) {
-                pending.delete(key);
+            scannedKeys = 0;
+            scannedBytes = 0;
+            run.map().scan(Keyspace.KV, restore.range(), revision, false, (key, live) -> {
+                scannedKeys++;
+                scannedBytes += live.value().size();
+                if (!visitor.visit(key, live)) {
+                    return false;
+                }
+                if (scannedKeys <= Limits.KEYS_PER_RESTORE_MAX && scannedBytes <= Limits.VALUE_BYTES_COMPARED_MAX) {
+                    return true;
+                }
+                byte[] last = key.bytes().unsafeArray();
+                next = Optional.of(Bytes.wrap(Arrays.copyOf(last, last.length + 1)));
+                return false;
+            });
+        }
+
+        /** Whether this command handles the key. If the command is full, the next one begins there. */
+        private boolean admits(Key key) {
+            if (next.isPresent() && key.bytes().compareTo(next.get()) >= 0) {
+                return false;
+            }
+            if (restored + deleted == Limits.KEYS_PER_COMMAND_MAX || valueBytes >= Limits.VALUE_BYTES_PER_RESTORE_MAX) {
+                next = Optional.of(key.bytes());
+                return false;
+            }
+            return true;
+        }
+
+        /** Deletes the first keys of the list, which the scan of the earlier revision has passed without meeting them. */
+        private void deleteWhile(Predicate<Key> isPassed) {
+            while (!current.isEmpty()
+                    && isPassed.test(current.element().key())
+                    && admits(current.element().key())) {
+                Current added = current.remove();
+                pending.found(added.key(), added.numbers());
+                pending.delete(added.key());
                 deleted++;
+            }
+        }
+
+        private void bringBack(Live then, Current now) {
+            if (Numbers.of(then).equals(now.numbers())) {
                 return;
             }
-            Live wanted = run.map().liveAt(Keyspace.KV, key, restore.revision()).orElseThrow();
-            boolean hasSameContent = now.exists()
-                    && now.valueBytes() == then.valueBytes()
-                    && haveSameContent(wanted, pending.live(key).orElseThrow());
+            boolean hasSameContent = hasSameContent(then, now);
             long lease = keepsLeases ? then.lease() : LeaseId.NONE;
             if (lease != LeaseId.NONE && !survivingLeases.computeIfAbsent(lease, this::hasSurvived)) {
                 skipped += hasSameContent ? 0 : 1;
-            } else if (!hasSameContent || (keepsLeases && lease != now.lease())) {
-                pending.put(key, wanted.value(), wanted.contentType(), lease);
+            } else if (!hasSameContent || (keepsLeases && lease != now.numbers().lease())) {
+                pending.found(now.key(), now.numbers());
+                pending.put(now.key(), then.value(), then.contentType(), lease);
                 restored++;
-                valueBytes += wanted.value().size();
+                valueBytes += then.value().size();
             }
         }
 
@@ -144,8 +166,14 @@ final class RestoreHandler {
                     .isPresent();
         }
 
-        private static boolean haveSameContent(Live then, Live now) {
-            return then.value().equals(now.value()) && then.contentType().equals(now.contentType());
+        private boolean hasSameContent(Live then, Current now) {
+            if (!now.numbers().exists()
+                    || now.numbers().valueBytes() != then.value().size()) {
+                return false;
+            }
+            Live live =
+                    now.kept() != null ? now.kept() : pending.live(now.key()).orElseThrow();
+            return then.value().equals(live.value()) && then.contentType().equals(live.contentType());
         }
     }
 }

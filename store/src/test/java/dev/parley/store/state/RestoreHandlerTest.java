@@ -241,6 +241,20 @@ final class RestoreHandlerTest {
         assertEquals(20, keysWith(large));
     }
 
+    @Test
+    void valuesThatAreTooLargeToKeepAreComparedToo() {
+        String old = "x".repeat(1_000_000);
+        for (int i = 0; i < 7; i++) {
+            script.run(StateScript.put("p/" + i, old));
+        }
+        long then = script.revision();
+        script.run(StateScript.put("p/5", old));
+        script.run(StateScript.put("p/6", "y".repeat(old.length())));
+
+        assertEquals(1, restore(PREFIX, then).restored());
+        assertEquals(7, keysWith(old));
+    }
+
     /** Comparing costs time as well: one command must not hold up all others for gigabytes that did not change. */
     @Test
     @Tag("slow")
