@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.gossip.PeerAddress;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.TestCluster;
 import dev.parley.http.cli.fixture.CommandRun;
+import dev.parley.http.node.directory.MemberFile;
 import dev.parley.http.node.directory.NodeDirectory;
 import dev.parley.http.node.directory.NodeIdentity;
 import dev.parley.http.node.directory.SurvivorRecovery;
@@ -25,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,10 +72,14 @@ final class RecoverCommandTest {
                 Files.copy(file, cluster.data(2).resolve(cluster.data(1).relativize(file)));
             }
         }
+        var members = new MemberFile(cluster.data(2).resolve("gossip"));
+        members.write(List.of(new PeerAddress("original", cluster.url(1))));
+
         run(2, "recover --new-log --copy --data " + cluster.data(2));
 
         assertHasHooksAndProcesses(false, 2);
         assertEquals(List.of(), identity(2).formerLogs());
+        assertEquals(List.of(), members.readWithFormer());
         assertNotEquals(identity(1).knownCluster(), identity(2).knownCluster());
         start(1);
         start(2);
@@ -96,6 +103,13 @@ final class RecoverCommandTest {
         SurvivorRecovery.run(data, new RevisionFloor(1_000, 0), NodeEnvironment.real());
         assertHasHooksAndProcesses(true, 1);
         assertFalse(identity(1).formerLogs().isEmpty());
+    }
+
+    @Test
+    void aCopyNeedsNoCorrectClock() {
+        SurvivorRecovery.run(
+                cluster.data(1), new RevisionFloor(0, 0), OptionalLong.empty(), true, NodeEnvironment.real());
+        assertHasHooksAndProcesses(false, 1);
     }
 
     private void assertHasHooksAndProcesses(boolean expected, int node) {

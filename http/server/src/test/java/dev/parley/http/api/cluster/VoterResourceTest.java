@@ -9,6 +9,7 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -21,7 +22,7 @@ final class VoterResourceTest {
     private final JoiningNode facts = new JoiningNode();
 
     /** The node n2 has a session in ZooKeeper, and every change of the voters succeeds. */
-    private static final class JoiningNode extends TestFacts implements Voters {
+    private static class JoiningNode extends TestFacts implements Voters {
         private final AtomicInteger polls = new AtomicInteger();
 
         @Override
@@ -57,6 +58,41 @@ final class VoterResourceTest {
             server.node().replica().submit(Submission.of(member), Duration.ofSeconds(10));
 
             assertEquals(204, promotion.join().status());
+        }
+    }
+
+    @Test
+    void aFencedRemovalTakesNoVote() {
+        var demotions = new AtomicInteger();
+        var withStoppedVoter = new JoiningNode() {
+            @Override
+            public Optional<VoterCount> count() {
+                return Optional.of(new VoterCount(List.of(new VoterCount.Seat(3, "n3", false))));
+            }
+
+            @Override
+            public boolean haveChanged() {
+                return true;
+            }
+
+            @Override
+            public ChangeResult change(VoterChange change, Duration timeout) {
+                demotions.incrementAndGet();
+                return super.change(change, timeout);
+            }
+        };
+        try (TestServer server = TestServer.start(withStoppedVoter)) {
+            var member = new MemberCommand.RegisterMember("n3", new UUID(3, 3), "http://n3", EntryCodec.FORMAT_LEVEL);
+            server.node().replica().submit(Submission.of(member), Duration.ofSeconds(10));
+
+            assertEquals(
+                    400,
+                    server.send("DELETE", "/v1/members/n3", "", "Parley-Fence: nobodys:1")
+                            .status());
+            assertEquals(0, demotions.get());
+
+            assertEquals(204, server.send("DELETE", "/v1/members/n3", "").status());
+            assertEquals(1, demotions.get());
         }
     }
 

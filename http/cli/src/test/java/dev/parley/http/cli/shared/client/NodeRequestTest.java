@@ -21,10 +21,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLException;
 import org.awaitility.Awaitility;
@@ -161,14 +163,31 @@ final class NodeRequestTest {
         assertEquals("[http://n1:7070]", nodes("n1:7070", Map.of(variable, "")));
     }
 
+    @Test
+    void aCaFileThatACommandFindsByItselfMakesHttpsTheDefaultScheme() {
+        var withAuthority = Endpoint.at("");
+        withAuthority.otherwise(List.of("n1:7070"), List.of(Path.of("ca.pem")), Optional.empty());
+        assertEquals("[https://n1:7070]", nodes(withAuthority, Map.of()));
+    }
+
+    @Test
+    void theBenchmarkHasTheSameDefaultScheme() {
+        new CommandRun(Map.of("PARLEY_CA_FILE", "a.pem"), List.of("bench", "--target", gone + ",http://" + gone))
+                .assertFails(ExitCode.USAGE, "must have the same scheme");
+    }
+
     private String nodes(String endpoint, Map<String, String> environment) {
+        return nodes(Endpoint.at(endpoint), environment);
+    }
+
+    private String nodes(Endpoint endpoint, Map<String, String> environment) {
         var terminal = Terminal.of(
                 InputStream.nullInputStream(),
                 StreamKind.OTHER,
                 new StandardOutput(out, StreamKind.OTHER),
                 err,
                 environment);
-        return Endpoint.at(endpoint).nodes(terminal).toString();
+        return endpoint.nodes(terminal).toString();
     }
 
     @Test
