@@ -39,7 +39,7 @@ import java.util.TreeSet;
 final class PendingChanges {
     private final BatchContext run;
     private final Map<Key, Numbers> before = new HashMap<>(4);
-    private final Map<Key, Version> after = new LinkedHashMap<>(4);
+    private final Map<Key, Changed> after = new LinkedHashMap<>(4);
     private SortedSet<Long> ended = Collections.emptySortedSet();
     private Optional<Lease> granted = Optional.empty();
     private String ownerOfGranted = "";
@@ -90,6 +90,9 @@ final class PendingChanges {
         }
     }
 
+    /** @param before the key as the command found it */
+    private record Changed(Numbers before, Version version) {}
+
     /** The revision this makes, if it makes one. */
     long revision() {
         return run.nextRevision();
@@ -117,17 +120,17 @@ final class PendingChanges {
 
     /** The key with the pending changes. */
     Numbers numbers(Key key) {
-        Version changed = after.get(key);
-        return changed == null ? before(key) : Numbers.of(changed);
+        Changed changed = after.get(key);
+        return changed == null ? before(key) : Numbers.of(changed.version());
     }
 
     /** The key with its value, with the pending changes. */
     Optional<Live> live(Key key) {
-        Version changed = after.get(key);
+        Changed changed = after.get(key);
         if (changed == null) {
             return live(key, run);
         }
-        return changed instanceof Live value ? Optional.of(value) : Optional.empty();
+        return changed.version() instanceof Live value ? Optional.of(value) : Optional.empty();
     }
 
     private static Optional<Live> live(Key key, BatchContext run) {
@@ -143,10 +146,14 @@ final class PendingChanges {
     Live put(Key key, Bytes value, String contentType, long lease) {
         Numbers former = numbers(key);
         Live live = former.next(revision(), lease, contentType, value);
-        after.put(key, live);
+        change(key, former, live);
+        return live;
+    }
+
+    private void change(Key key, Numbers former, Version version) {
+        after.merge(key, new Changed(former, version), (first, last) -> new Changed(first.before(), last.version()));
         weight += former.weight();
         touched = true;
-        return live;
     }
 
     /** @return whether there was something to delete */
@@ -155,9 +162,7 @@ final class PendingChanges {
         if (!former.exists()) {
             return false;
         }
-        after.put(key, new Tombstone(revision()));
-        weight += former.weight();
-        touched = true;
+        change(key, former, new Tombstone(revision()));
         return true;
     }
 
@@ -187,9 +192,9 @@ final class PendingChanges {
             return;
         }
         SortedMap<Key, Version> changed = new TreeMap<>();
-        after.forEach((key, version) -> {
+        after.forEach((key, change) -> {
             if (range.contains(key)) {
-                changed.put(key, version);
+                changed.put(key, change.version());
             }
         });
         if (changed.isEmpty()) {
@@ -245,7 +250,7 @@ final class PendingChanges {
     private QuotaBook.Growth growth() {
         QuotaBook.Growth growth = run.quotas().begin();
         if (!run.quotas().isEmpty()) {
-            after.forEach((key, version) -> growth.add(key, before(key), Numbers.of(version)));
+            after.forEach((key, changed) -> growth.add(key, changed.before(), Numbers.of(changed.version())));
         }
         return growth;
     }
@@ -263,9 +268,9 @@ final class PendingChanges {
     /** By how many keys each lease grows or shrinks, counted by their weight. */
     private SortedMap<Long, Integer> leaseGains() {
         SortedMap<Long, Integer> gains = Collections.emptySortedMap();
-        for (Map.Entry<Key, Version> changed : after.entrySet()) {
-            Numbers from = before(changed.getKey());
-            Numbers to = Numbers.of(changed.getValue());
+        for (Changed changed : after.values()) {
+            Numbers from = changed.before();
+            Numbers to = Numbers.of(changed.version());
             if ((from.lease() != LeaseId.NONE || to.lease() != LeaseId.NONE)
                     && (from.lease() != to.lease() || from.weight() != to.weight())) {
                 if (gains.isEmpty()) {
@@ -296,8 +301,12 @@ final class PendingChanges {
         SortedMap<Long, Integer> gains = leaseGains();
         // The map copies each value, so the originals go one by one.
         for (var pending = after.entrySet().iterator(); pending.hasNext(); pending.remove()) {
-            Map.Entry<Key, Version> changed = pending.next();
-            write(changed.getKey(), changed.getValue(), changes);
+            Map.Entry<Key, Changed> changed = pending.next();
+            write(
+                    changed.getKey(),
+                    changed.getValue().before(),
+                    changed.getValue().version(),
+                    changes);
         }
         granted.ifPresent(lease -> {
             run.grant(lease, ownerOfGranted);
@@ -316,8 +325,7 @@ final class PendingChanges {
         return made;
     }
 
-    private void write(Key key, Version version, List<Change> changes) {
-        Numbers former = before(key);
+    private void write(Key key, Numbers former, Version version, List<Change> changes) {
         if (version instanceof Tombstone && !former.exists()) {
             return; // put and deleted again within this very command
         }

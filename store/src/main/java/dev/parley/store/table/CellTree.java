@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,12 @@ final class CellTree {
 
     /** Returns a tree in which the cell has this state. */
     CellTree with(byte[] key, CellState state) {
-        return new CellTree(insert(root, key, state));
+        return with(key, state, replaced -> {});
+    }
+
+    /** As {@link #with(byte[], CellState)}, and saves a second search for the state that the cell had, if it had one. */
+    CellTree with(byte[] key, CellState state, Consumer<CellState> replaced) {
+        return new CellTree(insert(root, key, state, replaced));
     }
 
     /** Iterates from {@code from} (inclusive) to {@code to} (exclusive). */
@@ -52,17 +58,18 @@ final class CellTree {
         return () -> new InOrder(root, new byte[0], null);
     }
 
-    private static Node insert(@Nullable Node node, byte[] key, CellState state) {
+    private static Node insert(@Nullable Node node, byte[] key, CellState state, Consumer<CellState> replaced) {
         if (node == null) {
             return new Node(key, state, null, null);
         }
         int order = Arrays.compareUnsigned(key, node.key);
         if (order == 0) {
+            replaced.accept(node.state);
             return new Node(node.key, state, node.left, node.right);
         }
         return order < 0
-                ? balance(node, insert(node.left, key, state), node.right)
-                : balance(node, node.left, insert(node.right, key, state));
+                ? balance(node, insert(node.left, key, state, replaced), node.right)
+                : balance(node, node.left, insert(node.right, key, state, replaced));
     }
 
     /** Copies {@code node} with new children, and rotates if their heights differ by two. */

@@ -48,13 +48,12 @@ final class MemTable implements Layer, Turns.Retained {
     }
 
     void putCell(Bytes name, Bytes content) {
-        byte[] key = EncodedKeys.cell(name);
-        CellState former = cells.get(key).orElse(REMOVED);
-        cells = cells.with(key, new CellState.Present(content));
         cellBytes += CELL_BYTES + name.size() + content.size();
-        if (former instanceof CellState.Present(Bytes replaced)) {
-            cellBytes -= CELL_BYTES + name.size() + replaced.size();
-        }
+        cells = cells.with(EncodedKeys.cell(name), new CellState.Present(content), former -> {
+            if (former instanceof CellState.Present(Bytes replaced)) {
+                cellBytes -= CELL_BYTES + name.size() + replaced.size();
+            }
+        });
         entries++;
     }
 
