@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -162,6 +163,8 @@ final class MistypedArgumentsTest {
                 "config delete --prefix %s",
                 "config delete %s"
             })
+    // A watch that is not refused never ends.
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aFinalStarIsRefusedUnlessNamesHaveIt(String command) {
         String folder = "star" + server.revision() + "-";
         String path = command.startsWith("kv") ? "/v1/kv/" : "/v1/config/";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.parley.http.cli.Main;
 import dev.parley.http.cli.fixture.CommandRun;
@@ -65,7 +66,7 @@ final class NodeRequestTest {
                 asked.add(exchange.getRequestMethod() + " " + status);
                 exchange.getRequestBody().readAllBytes();
                 if (status > 0) {
-                    exchange.sendResponseHeaders(status, body.length());
+                    respond(exchange, status, body.length());
                     exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
                 }
             }
@@ -73,16 +74,22 @@ final class NodeRequestTest {
         // On a slow machine, a command probes the node while it waits.
         server.createContext("/readyz", exchange -> {
             try (exchange) {
-                exchange.sendResponseHeaders(200, -1);
+                respond(exchange, 200, -1);
             }
         });
         server.createContext("/livez", exchange -> {
             try (exchange) {
-                exchange.sendResponseHeaders(200, -1);
+                respond(exchange, 200, -1);
             }
         });
         server.start();
         return server;
+    }
+
+    /** The JDK's server closes a connection on request without saying so, and the client might then reuse it. */
+    private static void respond(HttpExchange exchange, int status, long length) throws IOException {
+        exchange.getResponseHeaders().set("Connection", "close");
+        exchange.sendResponseHeaders(status, length);
     }
 
     private static String address(HttpServer server) {
