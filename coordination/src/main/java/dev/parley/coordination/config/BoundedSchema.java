@@ -7,7 +7,6 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.Specification;
-import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.dialect.DefaultDialectRegistry;
 import com.networknt.schema.dialect.Dialect;
 import com.networknt.schema.dialect.DialectId;
@@ -16,8 +15,8 @@ import com.networknt.schema.regex.RegularExpressionFactory;
 import com.networknt.schema.resource.MetaSchemaIdResolver;
 import com.networknt.schema.resource.SchemaLoader;
 import dev.parley.coordination.json.JsonLimits;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,29 +53,37 @@ final class BoundedSchema {
             .build();
 
     private final Bytes text;
+    private final int formatLevel;
     private final CheckBudget budget;
     private final LazyKeywords keywords;
     private @Nullable Schema compiled;
 
-    BoundedSchema(Bytes text, CheckPacer pacer) {
-        this(text, pacer, false);
+    /** @param formatLevel of the cluster, see {@link SchemaRules} */
+    BoundedSchema(Bytes text, int formatLevel, CheckPacer pacer) {
+        this(text, formatLevel, pacer, false);
     }
 
-    private BoundedSchema(Bytes text, CheckPacer pacer, boolean compilesAll) {
+    private BoundedSchema(Bytes text, int formatLevel, CheckPacer pacer, boolean compilesAll) {
         this.text = text;
+        this.formatLevel = formatLevel;
         budget = new CheckBudget(pacer, (long) TREE_BYTES_PER_BYTE * text.size());
         keywords = new LazyKeywords(budget, compilesAll);
     }
 
-    private SchemaRegistry registry(RegularExpressionFactory expressions) {
+    private SchemaRegistry registry(RegularExpressionFactory expressions, SchemaRules rules) {
         Map<String, Dialect> drafts = new HashMap<>();
         return SchemaRegistry.builder()
                 .defaultDialectId(DialectId.DRAFT_2020_12)
                 .dialectRegistry(new DefaultDialectRegistry(id -> drafts.computeIfAbsent(
-                        id, _ -> Specification.getDialect(id) instanceof Dialect draft ? keywords.adapt(draft) : null)))
+                        SchemaDrafts.isUnversioned(id) ? DialectId.DRAFT_2020_12 : id,
+                        known -> Specification.getDialect(known) instanceof Dialect draft
+                                ? keywords.adapt(draft, rules)
+                                : null)))
                 .schemaLoader(DRAFTS_ONLY)
                 .schemaRegistryConfig(SchemaRegistryConfig.builder()
                         .regularExpressionFactory(expressions)
+                        .formatAssertionsEnabled(
+                                rules == SchemaRules.STRICT ? Boolean.TRUE : null) // or as the draft says
                         .pathType(PathType.LEGACY)
                         .preloadSchema(false)
                         .strict("type", false) // see StableKeywords
@@ -91,9 +98,9 @@ final class BoundedSchema {
      */
     static Optional<String> malformation(Bytes text, boolean followsReferences, CheckPacer pacer) {
         try {
-            Optional<String> violation = new BoundedSchema(text, pacer).violationOfDraft();
+            Optional<String> violation = new BoundedSchema(text, EntryCodec.FORMAT_LEVEL, pacer).violationOfDraft();
             if (violation.isEmpty()) {
-                new BoundedSchema(text, pacer, true).resolveReferences(followsReferences);
+                new BoundedSchema(text, EntryCodec.FORMAT_LEVEL, pacer, true).resolveReferences(followsReferences);
             }
             return violation;
         } catch (UnusableSchema unusable) {
@@ -104,8 +111,8 @@ final class BoundedSchema {
     private Optional<String> violationOfDraft() {
         return budget.run(0, () -> {
             JsonNode json = parse(text);
-            Schema draft = registry(expression -> Pattern.compile(expression).asPredicate()::test)
-                    .getSchema(SchemaLocation.of(draft(json)));
+            Schema draft = registry(expression -> Pattern.compile(expression).asPredicate()::test, SchemaRules.LENIENT)
+                    .getSchema(SchemaLocation.of(SchemaDrafts.of(json)));
             keywords.compiled(draft);
             return validate(draft, json, Optional.empty()).stream().findFirst().map(ViolationMessages::sentence);
         });
@@ -148,7 +155,8 @@ final class BoundedSchema {
 
     private Schema compile() {
         JsonNode json = parse(text);
-        SchemaRegistry registry = registry(new BoundedExpressions(budget, keywords::hold));
+        SchemaRegistry registry =
+                registry(new BoundedExpressions(budget, keywords::hold), SchemaRules.of(json, formatLevel));
         Dialect draft = registry.getDialect(json.path("$schema").stringValue(DialectId.DRAFT_2020_12));
         Schema schema = new StableApplicators.Context(new SchemaContext(draft, registry))
                 .newSchema(SchemaLocation.DOCUMENT, json, null);
@@ -174,25 +182,5 @@ final class BoundedSchema {
         } catch (JacksonException malformed) {
             throw new IllegalArgumentException(malformed.getOriginalMessage(), malformed);
         }
-    }
-
-    /** The id of the draft that a schema is written in: the one it names, or else the newest. */
-    private static String draft(JsonNode schema) {
-        JsonNode named = schema.path("$schema");
-        if (!named.isString()) {
-            return DialectId.DRAFT_2020_12;
-        }
-        List<String> known = Arrays.stream(SpecificationVersion.values())
-                .map(SpecificationVersion::getDialectId)
-                .toList();
-        return known.stream()
-                .filter(id -> bare(id).equals(bare(named.stringValue())))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("$schema must be one of " + String.join(", ", known)));
-    }
-
-    /** Removes the parts of an id that people write in either way. */
-    private static String bare(String id) {
-        return id.replaceFirst("^https?:", "").replaceFirst("#$", "");
     }
 }

@@ -11,6 +11,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.turns.Turns;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigSchemas;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,7 +96,7 @@ public final class ConfigChecker {
         if (!values.isEmpty()) {
             // Only one schema at a time is in memory, because a thousand of them would not fit.
             forEachSchema(view, revision, edits, (prefix, text) -> {
-                PrefixSchema schema = prefixSchema(new SchemaScope(prefix), text);
+                PrefixSchema schema = prefixSchema(new SchemaScope(prefix), text, ClusterState.formatLevel(view));
                 faults.check(values, schema::brokenRules);
             });
             faults.check(values, this::rulesOfValidators);
@@ -179,13 +180,13 @@ public final class ConfigChecker {
         }
     }
 
-    public PrefixSchema prefixSchema(SchemaScope scope, Bytes schema) {
-        return new PrefixSchema(scope, schema, keys, pacer);
+    public PrefixSchema prefixSchema(SchemaScope scope, Bytes schema, int formatLevel) {
+        return new PrefixSchema(scope, schema, formatLevel, keys, pacer);
     }
 
     /** The schema of a whole application. @param schema without a {@linkplain #documentMalformation malformation} */
-    public DocumentSchema documentSchema(Bytes schema) {
-        return new DocumentSchema(new BoundedSchema(schema, pacer));
+    public DocumentSchema documentSchema(Bytes schema, int formatLevel) {
+        return new DocumentSchema(new BoundedSchema(schema, formatLevel, pacer));
     }
 
     /** Why this is no schema; empty when it is one. */

@@ -19,7 +19,10 @@ final class KeywordCosts {
     private KeywordCosts() {}
 
     /** @param argument the keyword's value in the schema */
-    static long ofCompiling(String keyword, JsonNode argument) {
+    static long ofCompiling(String keyword, SchemaRules rules, JsonNode argument) {
+        if (rules == SchemaRules.STRICT && (keyword.equals("const") || keyword.equals("enum"))) {
+            return ofCanonical(argument);
+        }
         return switch (keyword) {
             case "enum" -> 4 * ofContent(argument) + ofNumbers(argument) + ofCollisions(argument);
             case "dependencies", "dependentRequired" -> ofContent(argument);
@@ -39,7 +42,10 @@ final class KeywordCosts {
     }
 
     /** The steps of an evaluation that depend on the value. */
-    static long ofValue(String keyword, JsonNode argument, JsonNode value) {
+    static long ofValue(String keyword, SchemaRules rules, JsonNode argument, JsonNode value) {
+        if (rules == SchemaRules.STRICT && comparesCanonically(keyword, argument, value)) {
+            return ofCanonical(value);
+        }
         return switch (keyword) {
             case "items",
                     "additionalItems",
@@ -63,6 +69,17 @@ final class KeywordCosts {
             case "format", "contentEncoding", "contentMediaType" -> 8L * length(value);
             default -> 0;
         };
+    }
+
+    private static boolean comparesCanonically(String keyword, JsonNode argument, JsonNode value) {
+        return keyword.equals("const")
+                || keyword.equals("enum")
+                || (keyword.equals("uniqueItems") && argument.booleanValue(false) && value.isArray());
+    }
+
+    /** The steps of {@link CanonicalJson}, which sorts the keys, and divides a number once for each trailing zero. */
+    private static long ofCanonical(JsonNode value) {
+        return 4 * ofContent(value) + ofNumbers(value);
     }
 
     /** A dynamic reference is resolved at each evaluation, against the address of every schema that is being evaluated. */

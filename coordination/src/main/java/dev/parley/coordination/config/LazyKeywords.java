@@ -85,21 +85,22 @@ final class LazyKeywords {
     }
 
     /** The same draft of JSON Schema, with lazy keywords. */
-    Dialect adapt(Dialect draft) {
+    Dialect adapt(Dialect draft, SchemaRules rules) {
         return Dialect.builder(draft)
                 .keywords(StableApplicators.addedKeywords(draft))
-                .formats(formats -> formats.replaceAll((name, format) -> StableFormats.of(format)))
-                .keywords(keywords -> keywords.replaceAll((name, keyword) -> lazy(keyword)))
+                .formats(formats -> formats.replaceAll((name, format) ->
+                        rules == SchemaRules.STRICT ? StrictFormats.of(format, budget) : StableFormats.of(format)))
+                .keywords(keywords -> keywords.replaceAll((name, keyword) -> lazy(keyword, rules)))
                 .vocabularyRegistry(iri -> new Vocabulary(
                         iri,
                         Vocabularies.getVocabulary(iri).getKeywords().stream()
-                                .map(this::lazy)
+                                .map(keyword -> lazy(keyword, rules))
                                 .toArray(Keyword[]::new)))
                 .formatKeywordFactory(formats -> new FormatKeyword(formats) {
                     @Override
                     public @Nullable KeywordValidator newValidator(
                             SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context) {
-                        return create(new FormatKeyword(formats), location, argument, schema, context);
+                        return create(new FormatKeyword(formats), rules, location, argument, schema, context);
                     }
                 })
                 // The default factory would remember the name of every unknown keyword for good.
@@ -110,7 +111,7 @@ final class LazyKeywords {
                 .build();
     }
 
-    private Keyword lazy(Keyword keyword) {
+    private Keyword lazy(Keyword keyword, SchemaRules rules) {
         if (keyword.getValue().equals("format")) {
             return keyword; // the library replaces it with the factory's
         }
@@ -123,7 +124,7 @@ final class LazyKeywords {
             @Override
             public @Nullable KeywordValidator newValidator(
                     SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context) {
-                return create(keyword, location, argument, schema, context);
+                return create(keyword, rules, location, argument, schema, context);
             }
         };
     }
@@ -174,10 +175,15 @@ final class LazyKeywords {
 
     /** Returns null for a keyword that validates nothing. */
     private @Nullable KeywordValidator create(
-            Keyword keyword, SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context) {
+            Keyword keyword,
+            SchemaRules rules,
+            SchemaLocation location,
+            JsonNode argument,
+            Schema schema,
+            SchemaContext context) {
         String name = keyword.getValue();
         hold(KEYWORD_BYTES + addressBytes(name, location, argument));
-        var lazy = new LazyKeyword(keyword, location, argument, schema, context);
+        var lazy = new LazyKeyword(keyword, rules, location, argument, schema, context);
         if (created.isFirst(name, schema)) {
             // The keyword if also compiles its siblings then and else.
             lazy.isPermanent =
@@ -230,6 +236,7 @@ final class LazyKeywords {
 
     private final class LazyKeyword extends AbstractKeywordValidator {
         private final Keyword keyword;
+        private final SchemaRules rules;
         private final Schema schema;
         private final SchemaContext context;
         private final Combination combination;
@@ -240,11 +247,18 @@ final class LazyKeywords {
         private int users;
         private boolean isPermanent;
 
-        LazyKeyword(Keyword keyword, SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context) {
+        LazyKeyword(
+                Keyword keyword,
+                SchemaRules rules,
+                SchemaLocation location,
+                JsonNode argument,
+                Schema schema,
+                SchemaContext context) {
             // The library would move a keyword named "type" to the front, but violations are listed in the schema's
             // order.
             super(keyword.getValue().equals("type") ? "types" : keyword.getValue(), argument, location);
             this.keyword = keyword;
+            this.rules = rules;
             this.schema = schema;
             this.context = context;
             this.combination = Combination.of(keyword.getValue());
@@ -259,7 +273,7 @@ final class LazyKeywords {
                             () -> templates,
                             () -> use(compiled -> {
                                 budget.spend(argumentSteps
-                                        + KeywordCosts.ofValue(keyword.getValue(), getSchemaNode(), value)
+                                        + KeywordCosts.ofValue(keyword.getValue(), rules, getSchemaNode(), value)
                                         + KeywordCosts.ofScope(
                                                 keyword.getValue(), getSchemaNode(), evaluation.getEvaluationSchema()));
                                 budget.pauseIfDue();
@@ -294,11 +308,12 @@ final class LazyKeywords {
                 cached.add(this);
             }
             hold(KEYWORD_BYTES + argumentBytes());
-            budget.spend(KeywordCosts.ofCompiling(keyword.getValue(), getSchemaNode()));
+            budget.spend(KeywordCosts.ofCompiling(keyword.getValue(), rules, getSchemaNode()));
             argumentSteps = KeywordCosts.ofArgument(keyword.getValue(), getSchemaNode());
             templates = ViolationMessages.templates(keyword.getValue(), schema);
             try {
-                validator = StableKeywords.compile(keyword, getSchemaLocation(), getSchemaNode(), schema, context);
+                validator =
+                        StableKeywords.compile(keyword, rules, getSchemaLocation(), getSchemaNode(), schema, context);
                 return validator;
             } catch (SchemaException broken) {
                 throw broken;
@@ -320,6 +335,8 @@ final class LazyKeywords {
                         "items" -> (long) SUBSCHEMA_BYTES * argument.size();
                 case "$defs", "definitions" ->
                     (SUBSCHEMA_BYTES + getSchemaLocation().toString().length()) * (long) argument.size();
+                case "const" ->
+                    SUBSCHEMA_BYTES + (rules == SchemaRules.STRICT ? 16 * KeywordCosts.ofContent(argument) : 0);
                 case "enum", "dependentRequired" -> 16 * KeywordCosts.ofContent(argument);
                 case "dependencies" -> 16 * KeywordCosts.ofContent(argument) + (long) SUBSCHEMA_BYTES * argument.size();
                 case "additionalProperties" ->

@@ -19,15 +19,17 @@ public final class PrefixSchema {
 
     private final SchemaScope scope;
     private final Bytes text;
+    private final int formatLevel;
     private final SealingKeys keys;
     private final CheckPacer pacer;
     private @Nullable BoundedSchema compiled;
     private @Nullable SchemaOutline outline;
     private int bytesSincePause;
 
-    PrefixSchema(SchemaScope scope, Bytes text, SealingKeys keys, CheckPacer pacer) {
+    PrefixSchema(SchemaScope scope, Bytes text, int formatLevel, SealingKeys keys, CheckPacer pacer) {
         this.scope = scope;
         this.text = text;
+        this.formatLevel = formatLevel;
         this.keys = keys;
         this.pacer = pacer;
     }
@@ -87,7 +89,7 @@ public final class PrefixSchema {
 
     private List<String> validate(CheckedValue value) {
         if (compiled == null) {
-            compiled = new BoundedSchema(text, pacer);
+            compiled = new BoundedSchema(text, formatLevel, pacer);
         }
         try {
             return compiled.violations(

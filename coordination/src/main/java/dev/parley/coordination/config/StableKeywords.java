@@ -34,18 +34,26 @@ import tools.jackson.databind.node.JsonNodeFactory;
  *
  * <p>Nodes of two releases vote on the same change during a rolling upgrade, and a stored value must still satisfy its schema after it. The
  * library revises its verdicts even in patch releases, so the keywords that it has revised are defined here and in {@link
- * StableApplicators}, including the cases in which they depart from the specification. All others are the library's.
+ * StableApplicators}, including the cases in which they depart from the specification. All others are the library's. Whatever differs under
+ * the strict rules must be known to {@link SchemaRules#marked}.
  */
 final class StableKeywords {
     private final Keyword keyword;
+    private final boolean isStrict;
     private final SchemaLocation location;
     private final JsonNode argument;
     private final Schema schema;
     private final SchemaContext context;
 
     private StableKeywords(
-            Keyword keyword, SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context) {
+            Keyword keyword,
+            SchemaRules rules,
+            SchemaLocation location,
+            JsonNode argument,
+            Schema schema,
+            SchemaContext context) {
         this.keyword = keyword;
+        this.isStrict = rules == SchemaRules.STRICT;
         this.location = location;
         this.argument = argument;
         this.schema = schema;
@@ -54,9 +62,14 @@ final class StableKeywords {
 
     /** @throws Exception as the library's keywords do, if the argument is broken */
     static KeywordValidator compile(
-            Keyword keyword, SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context)
+            Keyword keyword,
+            SchemaRules rules,
+            SchemaLocation location,
+            JsonNode argument,
+            Schema schema,
+            SchemaContext context)
             throws Exception {
-        return new StableKeywords(keyword, location, argument, schema, context).validator();
+        return new StableKeywords(keyword, rules, location, argument, schema, context).validator();
     }
 
     private KeywordValidator validator() throws Exception {
@@ -65,7 +78,10 @@ final class StableKeywords {
         }
         return switch (keyword.getValue()) {
             case "type" -> type(ofLibrary());
-            case "const" -> assertion(this::isConstant, value -> List.of(text(argument), text(value)));
+            case "const" ->
+                assertion(
+                        isStrict ? isAmong(List.of(argument)) : this::isConstant,
+                        value -> List.of(text(argument), text(value)));
             case "enum" -> enumeration();
             case "uniqueItems" -> assertion(value -> !argument.booleanValue(false) || isUnique(value), _ -> List.of());
             case "multipleOf" -> multipleOf();
@@ -123,11 +139,14 @@ final class StableKeywords {
         if (isNullable(schema)) {
             members.add(JsonNodeFactory.instance.nullNode());
         }
-        Set<ComparedValue> allowed = new HashSet<>();
-        members.forEach(member -> allowed.add(enumMember(member)));
         String listed = members.stream()
                 .map(member -> member.isNumber() ? text(member) : member.toString())
                 .collect(joining(", ", "[", "]"));
+        if (isStrict) {
+            return assertion(isAmong(members), _ -> List.of(listed));
+        }
+        Set<ComparedValue> allowed = new HashSet<>();
+        members.forEach(member -> allowed.add(enumMember(member)));
         return new Validator() {
             @Override
             public void validate(ExecutionContext evaluation, JsonNode value, JsonNode root, NodePath at) {
@@ -140,6 +159,12 @@ final class StableKeywords {
                 }
             }
         };
+    }
+
+    private static Predicate<JsonNode> isAmong(List<JsonNode> members) {
+        Set<String> allowed = new HashSet<>();
+        members.forEach(member -> allowed.add(CanonicalJson.of(member)));
+        return value -> allowed.contains(CanonicalJson.of(value));
     }
 
     /** A number, and the numbers of an array, are compared whatever their type. */
@@ -159,19 +184,28 @@ final class StableKeywords {
         return DecimalNode.valueOf(value.isDouble() ? rounded(value) : value.decimalValue());
     }
 
-    /** Also applies to the members of an object. */
-    private static boolean isUnique(JsonNode value) {
+    /** The lenient rules also apply to the members of an object. */
+    private boolean isUnique(JsonNode value) {
+        if (isStrict) {
+            Set<String> texts = new HashSet<>();
+            return !value.isArray()
+                    || value.valueStream().map(CanonicalJson::of).allMatch(texts::add);
+        }
         Set<ComparedValue> seen = new HashSet<>();
         return value.valueStream().map(ComparedValue::new).allMatch(seen::add);
     }
 
     private KeywordValidator multipleOf() {
-        BigDecimal divisor = argument.isNumber() ? rounded(argument) : BigDecimal.ZERO;
+        BigDecimal divisor = argument.isNumber() ? operand(argument) : BigDecimal.ZERO;
         return assertion(
                 value -> !value.isNumber()
                         || divisor.signum() == 0
-                        || rounded(value).remainder(divisor).signum() == 0,
+                        || operand(value).remainder(divisor).signum() == 0,
                 _ -> List.of(divisor));
+    }
+
+    private BigDecimal operand(JsonNode number) {
+        return isStrict && number.isIntegralNumber() ? number.decimalValue() : rounded(number);
     }
 
     /** An integer has only the precision of a double here. */
@@ -215,9 +249,14 @@ final class StableKeywords {
                 value -> value.isArray() ? List.of(limit, value.size()) : List.of(limit));
     }
 
-    /** Of an integer, only the lowest 32 bits count. */
-    private static int limit(JsonNode number, int fallback) {
-        return number.canConvertToExactIntegral() ? number.numberValue().intValue() : fallback;
+    /** Under the lenient rules, only the lowest 32 bits of an integer count. The cast of a double saturates. */
+    private int limit(JsonNode number, int fallback) {
+        if (!number.canConvertToExactIntegral()) {
+            return fallback;
+        }
+        return isStrict
+                ? (int) number.numberValue().doubleValue()
+                : number.numberValue().intValue();
     }
 
     private static int codePoints(JsonNode text) {

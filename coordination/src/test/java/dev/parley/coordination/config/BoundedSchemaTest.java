@@ -20,6 +20,7 @@ import com.networknt.schema.keyword.AbstractKeywordValidator;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.NodePath;
 import com.networknt.schema.path.PathType;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,10 @@ final class BoundedSchemaTest {
     }
 
     private List<String> messages(String schema, String value) {
-        return messages(new BoundedSchema(json(schema), this::pause), CoveredValues.parse(json(value)), false);
+        return messages(
+                new BoundedSchema(json(schema), EntryCodec.FORMAT_LEVEL, this::pause),
+                CoveredValues.parse(json(value)),
+                false);
     }
 
     private String refusal(String schema, String value) {
@@ -93,7 +97,8 @@ final class BoundedSchemaTest {
                     public KeywordValidator newValidator(
                             SchemaLocation location, JsonNode argument, Schema schema, SchemaContext context)
                             throws Exception {
-                        KeywordValidator stable = StableKeywords.compile(keyword, location, argument, schema, context);
+                        KeywordValidator stable = StableKeywords.compile(
+                                keyword, SchemaRules.LENIENT, location, argument, schema, context);
                         String unsorted = getValue().equals("type") ? "types" : getValue();
                         return new AbstractKeywordValidator(unsorted, argument, location) {
                             @Override
@@ -127,7 +132,7 @@ final class BoundedSchemaTest {
 
     @Test
     void aSmallCheckNeverPausesButManyOfThemDo() {
-        var schema = new BoundedSchema(json("{'type':'integer','maximum':9}"), this::pause);
+        var schema = new BoundedSchema(json("{'type':'integer','maximum':9}"), EntryCodec.FORMAT_LEVEL, this::pause);
         JsonNode value = BoundedSchema.parse(json("1"));
         assertEquals(List.of(), messages(schema, value, false));
         assertEquals(0, pauses);
@@ -184,7 +189,7 @@ final class BoundedSchemaTest {
                 60, i -> "'d%d':{'%s':[{'$ref':'#/$defs/d%d'},{'$ref':'#/$defs/d%<d'}]}".formatted(i, keyword, i + 1));
         String schema = "{'$ref':'#/$defs/d0','$defs':{" + levels + ",'d60':" + keyword.equals("allOf") + "}}";
         var timeout = new CancellationException();
-        var bounded = new BoundedSchema(json(schema), heldBytes -> {
+        var bounded = new BoundedSchema(json(schema), EntryCodec.FORMAT_LEVEL, heldBytes -> {
             pause(heldBytes);
             if (pauses == 100) {
                 throw timeout;
@@ -219,11 +224,12 @@ final class BoundedSchemaTest {
     @ParameterizedTest
     @ValueSource(strings = {"(|)", "(a?|b?)", "^?", "(?:(){999999}){999999}", "a{0}{999999999}"})
     void aPatternThatReadsNothingStillPauses(String part) {
-        var bounded = new BoundedSchema(json("{'pattern':'" + part.repeat(60) + "(?!)'}"), heldBytes -> {
-            if (++pauses == 10) {
-                throw new CancellationException();
-            }
-        });
+        var bounded = new BoundedSchema(
+                json("{'pattern':'" + part.repeat(60) + "(?!)'}"), EntryCodec.FORMAT_LEVEL, heldBytes -> {
+                    if (++pauses == 10) {
+                        throw new CancellationException();
+                    }
+                });
         JsonNode empty = BoundedSchema.parse(json("''"));
         assertThrows(CancellationException.class, () -> messages(bounded, empty, false));
     }
@@ -259,7 +265,7 @@ final class BoundedSchemaTest {
             String draft = round % 4 == 0 ? "'$schema':'http://json-schema.org/draft-07/schema#'," : "";
             String schema = "{" + draft + "'allOf':[" + schema(random, 3, true) + "," + schema(random, 3, true)
                     + "],'definitions':{'a':" + schema(random, 2, false) + "}}";
-            var bounded = new BoundedSchema(json(schema), this::pause);
+            var bounded = new BoundedSchema(json(schema), EntryCodec.FORMAT_LEVEL, this::pause);
             for (int i = 0; i < 6; i++) {
                 JsonNode value = BoundedSchema.parse(json(value(random, 2)));
                 List<String> expected = messagesOfLibrary(schema, value, i % 2 == 0);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
@@ -21,7 +22,7 @@ final class ConfigCheckerTest {
     private final ConfigChecker judge = ConfigChecker.with(List.of(), SealingKeys.NONE);
 
     private List<String> rules(String schema, String json) {
-        return judge.prefixSchema(new SchemaScope(PATH), Bytes.utf8(schema))
+        return judge.prefixSchema(new SchemaScope(PATH), Bytes.utf8(schema), EntryCodec.FORMAT_LEVEL)
                 .brokenRules(PATH, Bytes.utf8(json), layer -> true);
     }
 

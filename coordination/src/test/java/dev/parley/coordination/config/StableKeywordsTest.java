@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,12 +30,12 @@ final class StableKeywordsTest {
     }
 
     private static List<String> messages(String schema, Bytes value) {
-        return new BoundedSchema(json(schema), UNPACED)
+        return new BoundedSchema(json(schema), EntryCodec.FORMAT_LEVEL, UNPACED)
                 .violations(0, () -> BoundedSchema.parse(value), _ -> Optional.empty(), ViolationMessages::sentence);
     }
 
     private static List<DocumentSchema.Violation> violations(String schema, String document, boolean isComplete) {
-        return new DocumentSchema(new BoundedSchema(json(schema), UNPACED))
+        return new DocumentSchema(new BoundedSchema(json(schema), EntryCodec.FORMAT_LEVEL, UNPACED))
                 .violations(CoveredValues.parse(json(document)), isComplete);
     }
 

@@ -134,7 +134,8 @@ final class ApplicationCheck {
 
     private Optional<ApplicationSchema> schema(List<Long> applied) {
         return layers.schemaOf(application, applied)
-                .map(json -> compiled.computeIfAbsent(json, absent -> new ApplicationSchema(checker, json)));
+                .map(json -> compiled.computeIfAbsent(
+                        json, absent -> new ApplicationSchema(checker, json, layers.formatLevel())));
     }
 
     private List<String> prefixes(List<String> profiles) {

@@ -13,6 +13,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Texts;
 import dev.parley.store.data.TypedPrefix;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollouts;
 import java.util.List;
@@ -80,7 +81,7 @@ public record PrefixSchemaCheck(ConfigChecker checker) {
     private Map<Key, String> violations(
             StateSnapshot read, ChangeContext context, SchemaScope scope, Bytes schema, Set<Key> replaced) {
         Map<Key, String> rules = new TreeMap<>();
-        PrefixSchema compiled = checker.prefixSchema(scope, schema);
+        PrefixSchema compiled = checker.prefixSchema(scope, schema, ClusterState.formatLevel(read.view()));
         BiConsumer<Key, Bytes> check = (path, json) -> compiled.brokenRules(path, json, context::mayOpen)
                 .forEach(rule -> rules.putIfAbsent(path, Texts.shortened(rule, RULE_CHARS_MAX)));
         read.scan(Keyspace.CONFIG, scope.range(), false, (path, live) -> {

@@ -21,6 +21,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LayerPath;
 import dev.parley.store.rollout.Target;
 import dev.parley.store.view.ApplicationSchemas;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Rollouts;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -69,6 +70,10 @@ public final class ProposedLayers {
         // layer by layer, because its scan fails at any entry whose version is no longer kept.
         String sharedBase = LayerNames.prefix(LayerNames.SHARED, LayerNames.BASE);
         stored = new SnapshotLayers(read, !proposedIn(sharedBase).isEmpty() && !read.isHistorical());
+    }
+
+    int formatLevel() {
+        return ClusterState.formatLevel(read.view());
     }
 
     /** Leaves out roll-outs that will be aborted before the proposal is made. */

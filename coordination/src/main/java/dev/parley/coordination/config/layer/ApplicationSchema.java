@@ -37,9 +37,9 @@ public final class ApplicationSchema {
     private final List<List<String>> profiles;
 
     /** @param schema without a {@link #malformation} */
-    public ApplicationSchema(ConfigChecker checker, Bytes schema) {
+    public ApplicationSchema(ConfigChecker checker, Bytes schema, int formatLevel) {
         JsonNode json = StrictJson.stored(schema);
-        compiled = checker.documentSchema(schema);
+        compiled = checker.documentSchema(schema, formatLevel);
         outline = SchemaOutline.of(json);
         unmerged = new UnmergedDocuments(outline);
         profiles = profilesOf(json);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.parley.coordination.config.ConfigChecker;
 import dev.parley.coordination.secret.SealingKeys;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ final class ApplicationSchemaTest {
 
     private static List<ApplicationSchema.Violation> violations(String schema, String layers, boolean isComplete) {
         assertEquals(Optional.empty(), ApplicationSchema.malformation(CHECKER, Bytes.utf8(schema)));
-        return new ApplicationSchema(CHECKER, Bytes.utf8(schema))
+        return new ApplicationSchema(CHECKER, Bytes.utf8(schema), EntryCodec.FORMAT_LEVEL)
                 .violations(MergedConfigTest.merge(layers), isComplete);
     }
 
@@ -76,7 +77,7 @@ final class ApplicationSchemaTest {
     private static List<ApplicationSchema.Violation> violationsOfWideTypes(String besideReference) {
         String schema = "{'properties':{" + members(1_000, "{'$ref':'#/$defs/t'" + besideReference + "}")
                 + "},'$defs':{'t':{'required':[" + members(300, "").replace(":", "") + "]}}}";
-        return new ApplicationSchema(CHECKER, Bytes.utf8(schema.replace('\'', '"')))
+        return new ApplicationSchema(CHECKER, Bytes.utf8(schema.replace('\'', '"')), EntryCodec.FORMAT_LEVEL)
                 .violations(MergedConfigTest.merge("{" + members(1_000, "1") + "}"), true);
     }
 
