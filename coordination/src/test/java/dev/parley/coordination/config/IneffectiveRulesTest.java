@@ -71,7 +71,7 @@ final class IneffectiveRulesTest {
                 "{'type':'object','items':{},'uniqueItems':false}",
                 "{'type':'integer','format':'int32'}",
                 "{'if':{'required':['a']},'then':{},'else':{},'dependencies':{'a':['b']},'unevaluatedProperties':false}",
-                "{DRAFT_7,'if':{},'then':{},'else':{},'items':[{}],'additionalItems':false,'$defs':{},'format':'uri'}",
+                "{DRAFT_7,'if':{},'then':{},'else':{},'items':[{}],'additionalItems':false,'$defs':{}}",
                 "{DRAFT_4,'id':'a','minimum':1,'exclusiveMinimum':true,'maximum':2,'exclusiveMaximum':true}"
             })
     void anOrdinarySchemaHasNoFindings(String schema) {

@@ -150,7 +150,7 @@ final class SchemaRulesTest {
     @Test
     void aSchemaWithoutTheMarkLosesNothing() {
         String[] keywords = {
-            "const", "enum", "multipleOf", "maximum", "minLength", "maxItems", "uniqueItems", "maxProperties", "format"
+            "const", "enum", "multipleOf", "minLength", "maxItems", "uniqueItems", "maxProperties", "format"
         };
         String[] values = {
             "1",

@@ -33,6 +33,9 @@ public enum Doubt {
 
     /** A password would enter the history as plain text. */
     PLAIN_PASSWORD(CheckedBy.NODE),
+
+    /** A new schema has a rule that checks nothing. */
+    INEFFECTIVE_RULE(CheckedBy.NODE),
     ;
 
     public enum CheckedBy {

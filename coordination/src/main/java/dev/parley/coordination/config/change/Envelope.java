@@ -16,6 +16,11 @@ public interface Envelope {
     /** For a command that accompanies the change, and whose outcome is not remembered. */
     List<Submission.Fence> fences();
 
+    /** Whether the request says that it copies what a cluster has accepted before, as a rename or the import of an export does. */
+    default boolean bringsBack() {
+        return false;
+    }
+
     /** The envelope of a further release that the same request makes. */
     Envelope ofStep(int step);
 }

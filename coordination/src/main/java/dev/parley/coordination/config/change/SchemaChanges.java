@@ -15,7 +15,6 @@ import dev.parley.store.view.CommandNeeds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongFunction;
 
 /** Attaches schemas to prefixes. */
 public record SchemaChanges(ConfigChanges changes) {
@@ -35,27 +34,29 @@ public record SchemaChanges(ConfigChanges changes) {
         PrefixSchemaCheck.requireReadable(context, prefix);
         check().requireWellFormed(schema, "");
         var attempts = new ChangeAttempts(changes, context);
-        if (!force) {
-            attempts.catchUp();
-        }
-        LongFunction<Command> checkedAt = revision -> {
-            var put = new ConfigCommand.PutSchema(prefix, schema, revision);
-            return context.withEmergency(
-                    precondition.equals(Precondition.NONE) ? put : new Command.WhenMatches(precondition, put));
-        };
+        attempts.catchUp();
         Replica.Result result = attempts.runWithoutVote(ChangeComputation.of(
                 ChangeFootprint.ofSchema(prefix),
                 ChangedPaths.of(List.of(), List.of(prefix)),
                 List.of(new ConfigChange(prefix, Optional.of(schema))),
-                () -> checkedAt.apply(force ? 0 : checkValues(attempts, prefix, schema))));
-        return new Submitted(checkedAt.apply(0), result);
+                () -> command(context, checked(attempts, prefix, schema, force), precondition)));
+        return new Submitted(command(context, new ConfigCommand.PutSchema(prefix, schema, 0), precondition), result);
     }
 
-    /** Returns the revision at which every value satisfies the schema. */
-    private long checkValues(ChangeAttempts attempts, Key prefix, Bytes schema) {
+    private static Command command(ChangeContext context, ConfigCommand.PutSchema put, Precondition precondition) {
+        return context.withEmergency(
+                precondition.equals(Precondition.NONE) ? put : new Command.WhenMatches(precondition, put));
+    }
+
+    /** Unless it is forced, the command names the revision at which every value satisfies the schema. */
+    private ConfigCommand.PutSchema checked(ChangeAttempts attempts, Key prefix, Bytes schema, boolean force) {
         try (StateSnapshot read = attempts.read()) {
-            check().requireSatisfied(read, attempts.context(), prefix, schema, Set.of());
-            return Math.max(1, read.revision());
+            Bytes text = NewSchemas.admit(attempts.context(), read, prefix, schema);
+            if (force) {
+                return new ConfigCommand.PutSchema(prefix, text, 0);
+            }
+            check().requireSatisfied(read, attempts.context(), prefix, text, Set.of());
+            return new ConfigCommand.PutSchema(prefix, text, Math.max(1, read.revision()));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.parley.coordination.config.change.ChangeContext;
 import dev.parley.coordination.config.change.ChangeRefusal;
 import dev.parley.coordination.config.change.ConfigChanges;
 import dev.parley.coordination.config.change.Doubts;
+import dev.parley.coordination.config.change.NewSchemas;
 import dev.parley.coordination.config.change.PrefixSchemaCheck;
 import dev.parley.coordination.config.change.RefusedChange;
 import dev.parley.coordination.config.change.Release;
@@ -71,7 +72,7 @@ public final class ReviewSubmissions {
     }
 
     public Opened open(ReviewRequest review) {
-        Submitted submitted = context.submit(opening(review));
+        Submitted submitted = context.submit(opening(withUsableSchemas(review)));
         if (submitted.first().orElse(null) instanceof Result.Decided(Outcome.ReviewStored(long id), long revision)) {
             List<PlanWarning> warnings = review.entries()
                     .map(release -> ResultWarnings.of(context, release).afterCommit(revision))
@@ -93,7 +94,6 @@ public final class ReviewSubmissions {
     }
 
     private Command opening(ReviewRequest review) {
-        requireUsable(review.schemas());
         if (review.entries().isEmpty()) {
             var change = new ReviewedChange(Optional.empty(), review.schemas(), review.comment(), Optional.empty());
             return openingCommand(change);
@@ -118,6 +118,11 @@ public final class ReviewSubmissions {
             }
         }
         return open;
+    }
+
+    private ReviewRequest withUsableSchemas(ReviewRequest review) {
+        requireUsable(review.schemas());
+        return new ReviewRequest(review.entries(), NewSchemas.admit(context, review.schemas()), review.comment());
     }
 
     /** The permissions come first, because what is wrong with the values reveals them. */

@@ -154,6 +154,11 @@ public final class ChangeRequests {
 
     private record HttpEnvelope(ApiRequest request, WriteHeaders headers, Bytes content) implements Envelope {
         @Override
+        public boolean bringsBack() {
+            return request.headerLines("Parley-Source").contains("stored");
+        }
+
+        @Override
         public Submission enclose(Command command, long attempt) {
             return headers.part(command, request, content, attempt);
         }

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.config.SchemaRules;
 import dev.parley.coordination.config.edit.LayerDiff;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ record SchemaChange(LayerDiff.Kind kind, String path, FileSet.Schema wanted) {
     }
 
     static Optional<SchemaChange> of(String path, @Nullable JsonNode stored, FileSet.Schema wanted) {
-        return stored != null && JsonValues.same(stored, wanted.schema())
+        return stored != null && JsonValues.same(SchemaRules.asWritten(stored, wanted.schema()), wanted.schema())
                 ? Optional.empty()
                 : Optional.of(
                         new SchemaChange(stored == null ? LayerDiff.Kind.ADD : LayerDiff.Kind.CHANGE, path, wanted));
