@@ -29,8 +29,8 @@ class Client:
     def call(self, method: str, path: str, body: object = None) -> Any:
         return json.loads(self.send(method, path, body, {}).read() or "null")
 
-    def put_and_delete(self, path: str, body: object) -> None:
-        self.call("PUT", path, body)
+    def put_and_delete(self, path: str, body: object, allow: str = "") -> None:
+        self.call("PUT", f"{path}&allow={allow}" if allow else path, body)
         self.call("DELETE", path)
 
     def abandon(self, path: str, headers: dict[str, str]) -> None:
@@ -111,8 +111,8 @@ KINDS: dict[str, Callable[[Client, str], None]] = {
     "guards": lambda client, name: client.put_and_delete(f"locks/{name}/guards/g", {"prefix": f"{name}/"}),
     "quotas": lambda client, name: client.put_and_delete(f"quotas/{name}/*", {"keys": 1}),
     "schemas": lambda client, name: client.put_and_delete(f"config-schemas/{name}/pool", {"title": name}),
-    "protections": lambda client, name: client.put_and_delete(f"config-protections?profiles={name}", {"approvals": 1}),
-    "freezes": lambda client, name: client.put_and_delete(f"config-freezes?profiles={name}", None),
+    "protections": lambda client, name: client.put_and_delete(f"config-protections?profiles={name}", {"approvals": 1}, "unknown-scope"),
+    "freezes": lambda client, name: client.put_and_delete(f"config-freezes?profiles={name}", None, "unknown-scope"),
     "rollouts": rollout,
     "reviews": review,
     "hooks": lambda client, name: client.put_and_delete(

@@ -252,13 +252,15 @@ def default_scheme(trial: Trial) -> None:
 
 def wrong_profile(trial: Trial) -> None:
     trial.cluster.call("PUT", f"/v1/config/{trial.app}/_base/db/pool", 5)
+    trial.set({"db.pool": 20})
     adapter = trial.adapter()
-    expect("the values", {"db.pool": 5}, adapter.call("bind", **trial.binding(profiles=["prdo"]))["values"])
-    eventually("a warning names the profile", True, lambda: "prdo" in adapter.log())
-    warned = adapter.log().count("prdo")
+    mentions(adapter.fails("bind", **trial.binding(profiles=["prdo"], cache=str(trial.cache))), "parley service declare")
+    expect("the values", {"db.pool": 5}, adapter.call("bind", **trial.binding(profiles=["cloud"]))["values"])
+    eventually("a warning names the profile", True, lambda: "cloud" in adapter.log())
+    warned = adapter.log().count("cloud")
     trial.cluster.call("PUT", f"/v1/config/{trial.app}/_base/db/pool", 6)
     adapter.await_values({"db.pool": 6})
-    expect("how often the log names the profile after a change", warned, adapter.log().count("prdo"))
+    expect("how often the log names the profile after a change", warned, adapter.log().count("cloud"))
 
 
 def wrong_type(trial: Trial) -> None:

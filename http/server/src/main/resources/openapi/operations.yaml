@@ -339,7 +339,7 @@ cluster:
   GET /v1/queue:
     {id: getQueue, does: Show how many events are held back, 200: Queue}
   PUT /v1/hooks/<id>:
-    {id: putHook, does: Create or change a webhook, ask: /v1/hooks/pager, query: [timeout], body: HookWish, example: {event: node_left, url: "http://127.0.0.1:8099/parley"}, 200: Hook, 201: Hook}
+    {id: putHook, does: Create or change a webhook, ask: /v1/hooks/pager, query: [timeout, allow], body: HookWish, example: {event: node_left, url: "http://127.0.0.1:8099/parley"}, 200: Hook, 201: Hook}
   GET /v1/hooks/<id>:
     {id: getHook, does: Show a hook, needs: "Users other than the owner need `read hook` on the hook, and `read cluster`.", ask: /v1/hooks/pager, query: [read], has status: true, 200: Hook}
   POST /v1/hooks/<id>:test:

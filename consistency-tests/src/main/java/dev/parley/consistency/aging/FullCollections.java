@@ -56,10 +56,10 @@ final class FullCollections {
     }
 
     private static Predicate<AgingSite> twoEvents(AgingSite site, int number) {
-        String profile = "frozen" + number + "x";
-        site.call("PUT", "/v1/config-freezes?profiles=" + profile, "");
-        site.call("DELETE", "/v1/config-freezes?profiles=" + profile, "");
-        return later -> isListed(later.nextNode(), "/v1/events", "events", profile);
+        String prefix = "frozen" + number + "x";
+        site.call("PUT", "/v1/config-freezes?prefix=" + prefix, "");
+        site.call("DELETE", "/v1/config-freezes?prefix=" + prefix, "");
+        return later -> isListed(later.nextNode(), "/v1/events", "events", prefix);
     }
 
     private static Predicate<AgingSite> report(AgingSite site, int number) {

@@ -98,7 +98,7 @@ class MissingLayersTest {
             serve(true, 2, "orders/_base/", SHARED);
             assertOutcome("healthy", 2, pool);
         }
-        assertEquals(List.of("the profile rod has no entries for orders; check the spelling"), log);
+        assertEquals(List.of("the profile rod has no entries for orders"), log);
     }
 
     @Test

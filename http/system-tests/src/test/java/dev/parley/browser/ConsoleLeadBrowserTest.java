@@ -159,7 +159,11 @@ final class ConsoleLeadBrowserTest {
     private void aFreezeIsBegunAndLifted() {
         click("New freeze");
         field("Environment").fill("prdo");
-        assertThat(dialog()).containsText("Check the spelling");
+        click("Freeze");
+        var doubt = page.getByLabel("Is this what you meant?");
+        assertThat(doubt).containsText("Did you mean prod?");
+        doubt.getByText("Cancel").click();
+        assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("Did you mean prod?");
         field("Environment").fill("staging");
         field("Reason").fill("<b>sale</b>");
         click("Freeze");

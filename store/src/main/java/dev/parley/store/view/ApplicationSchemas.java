@@ -10,6 +10,7 @@ import dev.parley.store.data.ProfilePaths;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.rollout.Target;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -111,6 +112,19 @@ public final class ApplicationSchemas {
             return !isChanged[0];
         });
         return isChanged[0];
+    }
+
+    /** The applications that have changed after the revision. */
+    public static List<String> changedAfter(MapView view, long revision) {
+        Bytes prefix = SystemKeys.applicationChange("");
+        List<String> applications = new ArrayList<>();
+        view.cells(prefix, (name, content) -> {
+            if (new BinaryReader(content).i64() > revision) {
+                applications.add(name.utf8().substring(prefix.utf8().length()));
+            }
+            return true;
+        });
+        return applications;
     }
 
     /** Records that a roll-out of the paths has finished. */

@@ -10,6 +10,9 @@ public enum Doubt {
     /** Plain text would replace a secret. */
     WOULD_UNSEAL(CheckedBy.NODE),
 
+    /** A protection, a freeze or a hook names an environment or a service that is unknown. */
+    UNKNOWN_SCOPE(CheckedBy.NODE),
+
     /** A file's content is in another format than its name says. */
     WRONG_FORMAT(CheckedBy.COMMAND),
 

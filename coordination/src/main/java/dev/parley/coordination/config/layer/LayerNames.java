@@ -27,6 +27,21 @@ public final class LayerNames {
     public static final String RULE =
             "1 to 128 letters, digits, dots, dashes and underscores, starting with a letter or digit";
 
+    /** Names that are no typing mistake, even if only one team uses them. */
+    public static final Set<String> USUAL_PROFILES = Set.of(
+            "prod",
+            "production",
+            "prd",
+            "live",
+            "staging",
+            "stage",
+            "stg",
+            "test",
+            "testing",
+            "qa",
+            "dev",
+            "development");
+
     private LayerNames() {}
 
     public static boolean isApplication(String name) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** Lists the layers that have entries. */
 public final class StoredLayers {
@@ -27,6 +28,12 @@ public final class StoredLayers {
      * @return the prefixes of the layers; empty if there are too many
      */
     public static Optional<List<String>> list(KeyRange range, BiConsumer<KeyRange, MapView.Visitor> scan) {
+        return list(range, scan, LayerNames::isLayer);
+    }
+
+    /** @param isWanted selects among all prefixes that have two segments */
+    public static Optional<List<String>> list(
+            KeyRange range, BiConsumer<KeyRange, MapView.Visitor> scan, Predicate<String> isWanted) {
         List<String> layers = new ArrayList<>();
         KeyRange remaining = range;
         for (int seeks = 0; seeks < SEEKS_MAX; seeks++) {
@@ -38,7 +45,7 @@ public final class StoredLayers {
                 return Optional.of(layers);
             }
             Optional<String> prefix = LayerPath.split(first.getFirst()).map(LayerPath::layer);
-            prefix.filter(LayerNames::isLayer).ifPresent(layers::add);
+            prefix.filter(isWanted).ifPresent(layers::add);
             KeyRange passed = prefix.map(text -> KeyRange.prefix(Bytes.utf8(text)))
                     .orElseGet(() -> KeyRange.single(first.getFirst()));
             remaining = new KeyRange(passed.end().orElseThrow(), range.end());

@@ -13,6 +13,7 @@ import dev.parley.coordination.config.change.Release;
 import dev.parley.coordination.config.change.ReleaseTerms;
 import dev.parley.coordination.config.change.Released;
 import dev.parley.coordination.config.change.SchemaChanges;
+import dev.parley.coordination.config.change.ScopeDoubts;
 import dev.parley.coordination.config.change.Submitted;
 import dev.parley.coordination.config.fleet.InstanceDirectory;
 import dev.parley.coordination.config.intent.ApplyFiles;
@@ -25,6 +26,7 @@ import dev.parley.coordination.config.intent.RollbackRun;
 import dev.parley.coordination.config.intent.RolledBack;
 import dev.parley.coordination.config.intent.SecretCopies;
 import dev.parley.coordination.config.queue.ChangeQueue;
+import dev.parley.coordination.config.read.KnownNames;
 import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.coordination.config.review.ReviewEffects;
 import dev.parley.coordination.config.review.ReviewKeys;
@@ -34,6 +36,7 @@ import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.HookCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.config.ReviewCheck;
@@ -54,6 +57,8 @@ public final class ConfigService {
     private final Planner planner;
     private final ReviewEffects effects;
     private final ReviewKeys reviewKeys;
+    private final KnownNames names;
+    private final ScopeDoubts scopes;
 
     /**
      * @param nonces cryptographically strong
@@ -78,6 +83,13 @@ public final class ConfigService {
         this.planner = new Planner(changes, new SecretCopies(keys, nonces));
         this.effects = new ReviewEffects(directory, nanos);
         this.reviewKeys = new ReviewKeys(keys);
+        this.names = new KnownNames(directory);
+        this.scopes = new ScopeDoubts(names);
+    }
+
+    /** The services and environments that reads are checked against. */
+    public KnownNames names() {
+        return names;
     }
 
     /** Works out the release for an intent, and says what it would do. */
@@ -123,9 +135,20 @@ public final class ConfigService {
         return ChangeResult.of(() -> new SchemaChanges(changes).put(context, prefix, schema, precondition, force));
     }
 
-    /** Submits a command whose rules are all in the state machine, such as a freeze, a step of a roll-out or the deletion of a schema. */
+    /** Submits a command that needs no vote, such as a freeze, a step of a roll-out or the deletion of a schema. */
     public ChangeResult<Submitted> submit(ChangeContext context, Command command) {
-        return ChangeResult.of(() -> context.submit(context.withEmergency(command)));
+        return ChangeResult.of(() -> {
+            scopes.check(context, command);
+            return context.submit(context.withEmergency(command));
+        });
+    }
+
+    /** Checks the part of the configuration to which a hook is limited. */
+    public ChangeResult<HookCommand.Save> checkHook(ChangeContext context, HookCommand.Save hook) {
+        return ChangeResult.of(() -> {
+            scopes.check(context, hook);
+            return hook;
+        });
     }
 
     /** As {@link #prepare}, for a rollback that is to be reviewed. */

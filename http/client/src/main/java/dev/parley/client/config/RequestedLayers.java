@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The application and profiles that a binding asks for. Nobody declares these names, so only the layers of a response show that one is
- * mistyped or has been deleted. Unlike the header {@code Parley-Missing}, the layers also come from the cache.
+ * The application and profiles that a binding asks for. The layers of a response show whether one of them is empty or has been
+ * deleted. Unlike the header {@code Parley-Missing}, the layers also come from the cache.
  */
 public record RequestedLayers(String application, List<String> profiles) {
     public boolean hasApplication(BoundState state) {
@@ -22,7 +22,7 @@ public record RequestedLayers(String application, List<String> profiles) {
         for (String profile : profiles) {
             if (!List.of("default", "_base").contains(profile)
                     && state.layers().keySet().stream().noneMatch(prefix -> prefix.endsWith("/" + profile + "/"))) {
-                warnings.add("the profile " + profile + " has no entries for " + application + "; check the spelling");
+                warnings.add("the profile " + profile + " has no entries for " + application);
             }
         }
         return warnings;

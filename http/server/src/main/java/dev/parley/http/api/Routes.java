@@ -196,7 +196,8 @@ public final class Routes implements Protocol {
         var exposures = new ExposureCache();
         var reasonMask = new ReasonMask(config.sealingKeys());
         var instanceReads = new InstanceReads(instances, exposures, clients.reader(), reasonMask, nanos);
-        applicationReads = new ApplicationReads(digestReads, config.sealingKeys(), instanceReads);
+        applicationReads =
+                new ApplicationReads(digestReads, config.sealingKeys(), instanceReads, configService.names());
         censusLoop = new CensusLoop(replica, directory, instanceReads, nanos);
         var sealer =
                 new CredentialSealer(config.sealingKeys(), node.environment().secrets());
@@ -253,7 +254,7 @@ public final class Routes implements Protocol {
                 new IssuerResource(access.issuers(), sealer, remaining),
                 audit,
                 new HookTestResource(node.hooks(), config.node(), node.environment()),
-                new HookResource(config.hookHosts(), node.egress(), sealer),
+                new HookResource(config.hookHosts(), node.egress(), sealer, configService),
                 // Before the members: :drain stands behind a member's name.
                 new OtherNodeResource(
                         replica,

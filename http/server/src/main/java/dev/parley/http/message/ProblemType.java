@@ -75,6 +75,7 @@ public enum ProblemType {
     IN_ROLLOUT(409, "in-rollout", "A roll-out is changing this path"),
     WOULD_UNSEAL(409, "would-unseal", "Plain text would replace a secret"),
     DOUBTFUL_CHANGE(409, "doubtful-change", "The change is probably not what was meant"),
+    MISTYPED_NAME(409, "mistyped-name", "The service or environment is unknown, and resembles a known one"),
     FROZEN(409, "frozen", "The configuration is frozen"),
     NEEDS_REVIEW(409, "needs-review", "The change needs a review"),
     NEEDS_ROLLOUT(409, "needs-rollout", "The change needs a staged roll-out"),

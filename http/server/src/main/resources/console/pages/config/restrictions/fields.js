@@ -1,8 +1,7 @@
 // The part of a form that asks what a protection or a freeze covers. Each function returns { node, value() }, with scopes as the value.
 import { get } from '../../../lib/api.js';
-import { fill, h } from '../../../lib/dom.js';
+import { h } from '../../../lib/dom.js';
 import { field } from '../../../lib/parts.js';
-import { layerOf } from '../stored.js';
 import { scopeName } from './scope.js';
 
 const ENVIRONMENT_HINT = 'Includes the base and shared values that it inherits.';
@@ -20,20 +19,17 @@ export function scopeChoice(scopes) {
   };
 }
 
-/** Any scope. A mistyped name would leave production open, so the field warns of one that matches nothing. */
+/** Any scope. */
 export async function scopeInput(isAllowed) {
   const { items: layers } = await get('/v1/config-overview');
   const kind = h('select', { onchange: update }, h('option', { value: 'profile' }, 'An environment of every service'),
     h('option', { value: 'prefix' }, 'The paths with a prefix'), isAllowed({ prefix: '' }) && h('option', { value: 'all' }, 'The whole configuration'));
-  const environments = h('input.mono', { spellcheck: 'false', placeholder: 'prod', pattern: '.*[^\\s,].*', oninput: update });
-  const prefix = h('input.mono', { spellcheck: 'false', placeholder: 'orders/prod/', pattern: '.*\\S.*', oninput: update });
+  const environments = h('input.mono', { spellcheck: 'false', placeholder: 'prod', pattern: '.*[^\\s,].*' });
+  const prefix = h('input.mono', { spellcheck: 'false', placeholder: 'orders/prod/', pattern: '.*\\S.*' });
   const fields = {
     profile: field('Environment', environments, `${ENVIRONMENT_HINT} Separate several names with commas.`),
     prefix: field('Prefix', prefix, PREFIX_HINT),
   };
-  const warning = h('div.warn-text', { role: 'status' });
-  const matches = (scope) => layers.some(({ application, profile }) => (scope.profile ? scope.profile === profile
-    : layerOf(application, profile).startsWith(scope.prefix) || scope.prefix.startsWith(layerOf(application, profile))));
 
   function scopes() {
     if (kind.value === 'profile') return namesIn(environments.value).map((profile) => ({ profile }));
@@ -45,14 +41,12 @@ export async function scopeInput(isAllowed) {
       node.hidden = kind.value !== name;
       Object.assign(node.querySelector('input'), { required: !node.hidden, disabled: node.hidden });
     }
-    const unknown = scopes().find((scope) => scope.prefix !== '' && !matches(scope));
-    fill(warning, unknown && `No service that you may read matches “${unknown.profile ?? unknown.prefix}”. Check the spelling.`);
   }
 
   if (!layers.some(({ profile }) => isAllowed({ profile }))) kind.value = 'prefix';
   update();
   return {
-    node: [field('Applies to', kind), Object.values(fields), warning],
+    node: [field('Applies to', kind), Object.values(fields)],
     value() {
       const denied = scopes().find((scope) => !isAllowed(scope));
       if (denied) throw new Error(`You need the permission “manage config ${denied.prefix ?? ''}*” for ${scopeName(denied)}. Nothing was saved.`);

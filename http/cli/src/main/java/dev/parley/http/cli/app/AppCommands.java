@@ -13,6 +13,7 @@ public final class AppCommands {
                 "Lists, sets up, renames and deletes services.",
                 new ListServicesCommand(),
                 new NewAppCommand(),
+                new DeclareAppCommand(),
                 new RenameAppCommand(),
                 new DeleteAppCommand());
     }

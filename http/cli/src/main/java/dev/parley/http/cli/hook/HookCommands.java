@@ -1,6 +1,7 @@
 package dev.parley.http.cli.hook;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.output.ColumnListing;
@@ -41,7 +42,7 @@ public final class HookCommands {
             name = "put",
             aliases = "set",
             description = "Creates or replaces a hook, and warns if it cannot be called.")
-    static final class Put extends AskingCommand {
+    static final class Put extends ChangingCommand {
         @Parameters(paramLabel = "<hook>", description = "The name of the hook.")
         String id = "";
 
@@ -125,28 +126,10 @@ public final class HookCommands {
                 if (silence.isString()) {
                     warn(result, "the hook will not be called. " + silence.asString(""));
                 }
-                unusedProfiles().forEach(profile -> warn(result, "no service has the environment " + profile + " yet"));
             } catch (CommandFailure failure) {
                 warn(result, "the hook was saved, but could not be checked: " + failure.getMessage());
             }
             print(result, "hook " + id);
-        }
-
-        /** Finds likely typing mistakes. An empty or filtered list of applications is no evidence of one. */
-        private List<String> unusedProfiles() {
-            if (profiles.isEmpty()) {
-                return List.of();
-            }
-            JsonNode listing = get("/v1/config-apps").json();
-            List<String> used = listing.findValues("profiles").stream()
-                    .flatMap(JsonNode::valueStream)
-                    .map(JsonNode::asString)
-                    .toList();
-            return used.isEmpty() || listing.has("filtered")
-                    ? List.of()
-                    : profiles.stream()
-                            .filter(profile -> !used.contains(profile))
-                            .toList();
         }
     }
 

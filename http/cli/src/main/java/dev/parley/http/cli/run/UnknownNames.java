@@ -5,7 +5,7 @@ import dev.parley.http.cli.shared.client.MissingLayers;
 import java.util.List;
 import java.util.Set;
 
-/** Notices a mistyped application or profile. Nobody declares these names, so a node answers for them as for any other. */
+/** Notices an application or a profile without entries, which a node serves unless its name resembles a known one. */
 final class UnknownNames {
     private UnknownNames() {}
 

@@ -153,8 +153,8 @@ final class TeamCommandsTest {
         String url = "--url=http://127.0.0.1:9/key";
         assertContains("manage hook chat", run(false, "developer", "hook", "put", "chat", url));
         assertContains("will not be called", as("admin", "hook", "put", "chat", url, "--event", "breaker_opened"));
-        assertContains(
-                "no service has the environment prd", as("admin", "hook", "put", "chat", url, "--env", "prod,prd"));
+        assertContains("--allow unknown-scope", run(false, "admin", "hook", "put", "chat", url, "--env", "prod,prd"));
+        as("admin", "hook", "put", "chat", url, "--env", "prod,prd", "--allow", "unknown-scope");
         var result = new RecordHookResult("chat", server.revision(), "config_changed", "HTTP 400");
         server.node().replica().submit(Submission.of(result), Duration.ofSeconds(30));
         assertContains("failed: HTTP 400", as("admin", "hook", "list"));

@@ -76,10 +76,10 @@ final class RunOptionsTest {
     void anApplicationOrProfileWithoutEntriesGetsAWarning() {
         assertEquals(List.of(), UnknownNames.warnings(options("a"), Set.of("a/_base/")));
         assertEquals(
-                List.of("the environment prdo has no entries for a; check the spelling"),
-                UnknownNames.warnings(options("a --env eu,prdo"), Set.of("a/_base/", "application/eu/")));
+                List.of("the environment live has no entries for a"),
+                UnknownNames.warnings(options("a --env eu,live"), Set.of("a/_base/", "application/eu/")));
         assertEquals(
-                List.of("the service b has no entries in _base or eu; check the spelling"),
+                List.of("the service b has no entries in _base or eu"),
                 UnknownNames.warnings(options("b --env eu"), Set.of("application/eu/")));
     }
 

@@ -6,6 +6,7 @@ import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.KnownNames;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.caller.Caller;
@@ -58,12 +59,14 @@ public final class ApplicationReads {
     private final DigestReads reads;
     private final SealingKeys keys;
     private final InstanceReads instances;
+    private final KnownNames names;
     private final MergeCache merges = new MergeCache();
 
-    public ApplicationReads(DigestReads reads, SealingKeys keys, InstanceReads instances) {
+    public ApplicationReads(DigestReads reads, SealingKeys keys, InstanceReads instances, KnownNames names) {
         this.reads = reads;
         this.keys = keys;
         this.instances = instances;
+        this.names = names;
     }
 
     /** @param applications weakest first, without the shared one */
@@ -93,7 +96,11 @@ public final class ApplicationReads {
         InstanceRead instance = named.get();
         try {
             ReadLevel level = ReadLevel.of(params);
-            boolean isCurrent = instance.report(level.timeout(), read -> authorize(request.caller(), read, layers));
+            boolean isCurrent = instance.report(level.timeout(), read -> {
+                authorize(request.caller(), read, layers);
+                // The report would make a program that never starts the canary of a roll-out.
+                refuseMistyped(request, read, query, List.of());
+            });
             return reads.startForInstance(
                             request,
                             level,
@@ -117,11 +124,25 @@ public final class ApplicationReads {
         Caller caller = request.caller();
         return authorized(request, read, query, layers, evaluation -> {
             MergeCache.Result merge = authorizedMerge(caller, read, evaluation::reserveHeap, query, layers);
+            refuseMistyped(request, read, query, merge.layers().stack().layers());
             Answer answer = evaluation.clientHas(merge.digest())
                     ? Answer.of(304)
                     : response.apply(layersFor(caller, query, merge).at(read.revision()));
             return evaluation.withHeaders(answer, merge.digest());
         });
+    }
+
+    /** A client that has values is running, and must keep getting changes. The names of an earlier revision are not judged. */
+    private void refuseMistyped(ApiRequest request, OpenRead read, Query query, List<ConfigLayer> found) {
+        if (request.hasHeader("If-None-Match") || read.isHistorical()) {
+            return;
+        }
+        names.mistyped(read.view(), query.applications(), query.profiles(), found, request.caller()::may)
+                .ifPresent(name -> {
+                    throw read.mark(Problem.of(ProblemType.MISTYPED_NAME, name.explanation(query.applications()))
+                            .with(json -> name.meant()
+                                    .ifPresent(meant -> json.name("meant").text(meant))));
+                });
     }
 
     private Answer authorized(
@@ -178,6 +199,7 @@ public final class ApplicationReads {
                     requireRead(caller, query, contents.needs(), contents.toOpen());
                 } else {
                     MergeCache.Result merged = merge.get();
+                    refuseMistyped(request, read, query, merged.layers().stack().layers());
                     contents = new Contents(
                             sources, merged.digest(), merged.layerHashes(), merged.needs(), merged.toOpen());
                     previous = contents;

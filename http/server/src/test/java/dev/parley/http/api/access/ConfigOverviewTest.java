@@ -94,7 +94,7 @@ class ConfigOverviewTest {
     void restrictionsAreShownEvenIfTheyCoverMoreThanTheCallerMayRead() {
         enforced.done("PUT /v1/config/orders/_base/a 1");
         enforced.done("PUT /v1/config/orders/staging/a 1");
-        enforced.done("PUT /v1/config-protections?profiles=prod {}");
+        enforced.done("PUT /v1/config-protections?profiles=prod&allow=unknown-scope {}");
         enforced.done("PUT /v1/config-freezes?prefix=orders/s");
         JsonNode layers = read("GET /v1/config-overview?application=orders");
         assertEquals(List.of("true", "false"), layers.findValuesAsString("protected"));

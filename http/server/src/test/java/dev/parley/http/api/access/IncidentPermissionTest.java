@@ -125,7 +125,7 @@ final class IncidentPermissionTest {
         }
         refused("forbidden", staging, "PUT /v1/config-freezes?profiles=prod");
         refused("forbidden", staging, "PUT /v1/config-freezes?prefix=orders/");
-        ok(staging, "PUT /v1/config-freezes?profiles=staging");
+        ok(staging, "PUT /v1/config-freezes?profiles=staging&allow=unknown-scope");
         refused(
                 "forbidden",
                 server.user("ivy", "read config *", "write incident *"),

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Protections, reviews and freezes over HTTP. Requests are written with single quotes in place of double quotes. */
 final class ProtectedConfigTest {
-    private static final String PROTECT = "PUT /v1/config-protections?profiles=prod,eu ";
+    private static final String PROTECT = "PUT /v1/config-protections?profiles=prod,eu&allow=unknown-scope ";
     private static final String POOL = "/v1/config/orders/prod/pool";
     private static final String CHANGE = "'changes':[{'path':'orders/prod/pool','value':2}]";
     private static final String STAGES = "'stages':[{'labels':'zone=a','for':'1h'}],'stop_when':{'silent':'50%'}";

@@ -11,8 +11,6 @@ import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -66,29 +64,18 @@ final class ScopeOptions {
         return prefix.isEmpty() ? "everything" : "prefix " + Fields.cell(StringNode.valueOf(prefix));
     }
 
-    /** Looks for signs that the scope covers less than the user thinks. A mistyped name would otherwise leave production open. */
+    /** Looks for signs that a prefix covers less than the user thinks. */
     List<String> warnings(AskingCommand command) {
         try {
-            return prefix.isPresent() ? prefixWarnings(command, prefix.get()) : profileWarnings(command);
+            return prefix.isPresent() ? prefixWarnings(command, prefix.get()) : List.of();
         } catch (CommandFailure unreadable) {
             return List.of(); // The change has succeeded, and its author need not have the permission to read.
         }
     }
 
-    private List<String> profileWarnings(AskingCommand command) {
-        Set<String> known = new TreeSet<>();
-        for (JsonNode application : command.get("/v1/config-apps").json().path("applications")) {
-            application.path("profiles").forEach(profile -> known.add(profile.asString("")));
-        }
-        return profiles.stream()
-                .filter(profile -> !known.contains(profile))
-                .map(profile -> "no service has the environment " + profile + " yet; check its spelling")
-                .toList();
-    }
-
     private static List<String> prefixWarnings(AskingCommand command, String prefix) {
         if (command.get("/v1/config?prefix=" + Percent.encode(prefix)).json().isEmpty()) {
-            return List.of("no entry has this prefix yet; check its spelling");
+            return List.of("no entry has this prefix yet");
         }
         String layer = prefix.endsWith("/") ? prefix : prefix + "/";
         if (LayerNames.isLayer(layer) && !LayerNames.profileOf(layer).equals(LayerNames.BASE)) {

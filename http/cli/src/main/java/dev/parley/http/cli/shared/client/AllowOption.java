@@ -21,6 +21,7 @@ public final class AllowOption {
     /** The requests that take the parameter {@code allow}. */
     private static final Pattern CHANGES = Pattern.compile("(PUT|DELETE) /v1/config/.*"
             + "|PUT /v1/config-(schemas|protections|freezes).*"
+            + "|PUT /v1/hooks/.*"
             + "|POST /v1/config-(plans|releases|rollouts|rollbacks|reviews)([?].*)?");
 
     @Option(

@@ -5,7 +5,7 @@ import dev.parley.coordination.config.layer.LayerNames;
 import java.util.List;
 
 /**
- * What a read of an application has asked for and not found. A mistyped name gets the shared or the base values without an error.
+ * What a read of an application has asked for and not found. A node refuses such a name only if it resembles a known one.
  *
  * @param lacksApplication whether none of the application's own layers has entries
  * @param profiles those that have no entries
@@ -29,12 +29,10 @@ public record MissingLayers(boolean lacksApplication, List<String> profiles) {
     public List<String> warnings(String application, List<String> requested) {
         if (lacksApplication) {
             return List.of("the service " + application + " has no entries in " + LayerNames.BASE + " or "
-                    + (requested.isEmpty() ? LayerNames.DEFAULT : String.join(" or ", requested))
-                    + "; check the spelling");
+                    + (requested.isEmpty() ? LayerNames.DEFAULT : String.join(" or ", requested)));
         }
         return profiles.stream()
-                .map(profile ->
-                        "the environment " + profile + " has no entries for " + application + "; check the spelling")
+                .map(profile -> "the environment " + profile + " has no entries for " + application)
                 .toList();
     }
 }

@@ -377,9 +377,25 @@ final class ProtectionCommandsTest {
         node.run("admin", "config set a 1 --review --untried a").assertFails(ExitCode.USAGE, "the approval accepts");
         node.run("admin", "config protect --env prod --stage 1:1h").assertFails(ExitCode.USAGE, "requires --staged");
         node.run("admin", "config secrets --review").assertFails(ExitCode.USAGE, "require --reseal");
-        assertContains("no service has the environment prd", node.output("admin", "config protect --env prd --json"));
+        node.run("admin", "config protect --env prd").assertFails(ExitCode.FAILED, "Did you mean prod?");
+        node.run("admin", "config freeze --env asia").assertFails(ExitCode.FAILED, "--allow unknown-scope");
         assertContains(
                 "--env prod covers those too", node.output("admin", "config freeze --prefix orders/prod/ --json"));
+    }
+
+    @Test
+    void aMistypedNameIsReadOnlyOnceItIsDeclared() {
+        String read = "config get --service orders --env pprod";
+        node.run("dev", read).assertFails(ExitCode.FAILED, "\"parley service declare orders --env pprod\"");
+        node.output("dev", "service declare orders --env pprod");
+        assertEquals("{}", node.output("dev", read));
+        node.output("admin", "config freeze --env pprod");
+
+        node.run("dev", "config get --service order").assertFails(ExitCode.FAILED, "Did you mean orders?");
+        node.output("dev", "service declare order");
+        assertEquals("{}", node.output("dev", "config get --service order"));
+        node.output("admin", "service delete order");
+        node.run("dev", "config get --service order").assertFails(ExitCode.FAILED, "Did you mean orders?");
     }
 
     @Test

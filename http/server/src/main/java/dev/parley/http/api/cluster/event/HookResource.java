@@ -1,6 +1,7 @@
 package dev.parley.http.api.cluster.event;
 
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.coordination.event.Event;
 import dev.parley.coordination.hook.HookTarget;
 import dev.parley.coordination.hook.HookUrls;
@@ -12,6 +13,8 @@ import dev.parley.http.api.answer.HookAnswers;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
+import dev.parley.http.api.config.ChangeProblems;
+import dev.parley.http.api.config.ChangeRequests;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
@@ -70,9 +73,11 @@ public final class HookResource implements Resource {
     private final List<String> hosts;
     private final HookDiagnosis diagnosis;
     private final CredentialSealer sealer;
+    private final ConfigService service;
 
     /** @param hosts that hooks may be sent to */
-    public HookResource(List<String> hosts, Egress egress, CredentialSealer sealer) {
+    public HookResource(List<String> hosts, Egress egress, CredentialSealer sealer, ConfigService service) {
+        this.service = service;
         this.sealer = sealer;
         this.hosts = hosts;
         this.diagnosis = new HookDiagnosis(hosts, egress);
@@ -151,11 +156,14 @@ public final class HookResource implements Resource {
     private Answer put(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         String id = ResourceNames.ofPath(ctx.pathParam("id"));
-        Duration timeout = request.onlyTimeout();
+        Duration timeout =
+                request.params(List.of("timeout", ChangeRequests.ALLOW)).timeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         HookCommand.Save plain = JsonObject.read(request, content, body -> hook(id, body));
+        ChangeProblems.orRefuse(
+                request, service.checkHook(ChangeRequests.context(request, companions, content, timeout), plain));
         Command asked = conditions.before(plain);
         Command sealed = conditions.before(sealer.sealIfPossible(plain));
         return Outcomes.answer(
