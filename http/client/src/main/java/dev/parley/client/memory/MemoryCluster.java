@@ -156,7 +156,7 @@ public final class MemoryCluster {
             case "elections" -> leases.serveLock(request, "election/", this);
             case "config" -> config.serveEntry(request);
             case "config-releases" -> config.serveRelease(request);
-            case "config-watch" -> stream(configItems.watch(request.parameters()));
+            case "config-watch" -> stream(config.watch(request.parameters()));
             case "config-apps" -> applications.serve(request, this);
             case "groups" -> registry.serveGroup(request);
             case "singletons", "processes" -> registry.serveSingleton(request);

@@ -7,6 +7,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -50,6 +51,22 @@ final class MemoryConfig {
             }
         }
         return commit(request, release.path("changes"));
+    }
+
+    /** As a node does, refuses to watch a part of an entry. */
+    Supplier<String> watch(ObjectNode query) {
+        String watched = query.path(query.has("path") ? "path" : "prefix").asString("");
+        for (int slash = watched.indexOf('/'); slash >= 0; slash = watched.indexOf('/', slash + 1)) {
+            String above = watched.substring(0, slash);
+            if (entries.get(above).path("value").isContainer()) {
+                String detail =
+                        above + " is stored as one entry, so a watch of anything below it sees no change. Watch "
+                                + above + " instead.";
+                throw new MemoryRefusal(
+                        409, "path-conflict", MemoryResponse.object().put("detail", detail));
+            }
+        }
+        return entries.watch(query);
     }
 
     private MemoryResponse commit(MemoryRequest request, Iterable<JsonNode> changes) {

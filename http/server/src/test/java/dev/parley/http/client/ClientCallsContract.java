@@ -255,6 +255,14 @@ abstract class ClientCallsContract {
     }
 
     @Test
+    void aBindingOfAPathInsideAnObjectIsRefused() {
+        ParleyClient parley = client();
+        parley.config().setClusterWide("enclosing", Map.of("pool", 1));
+        var refusal = assertThrows(ParleyException.class, () -> parley.bind("enclosing/pool", Integer.class));
+        assertEquals("path-conflict", refusal.type());
+    }
+
+    @Test
     void keysHaveRevisionsTransactionsAndWatches() {
         KeyClient keys = client().keys();
         long first = keys.put("k/a", "1");

@@ -1,8 +1,10 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.coordination.config.read.EnclosingEntry;
 import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.http.api.read.ReadableFilter;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.store.access.Need;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -17,6 +19,7 @@ import java.io.OutputStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The changes of keys, one revision a message. */
 final class KeyFeed implements WatchFeed {
@@ -27,6 +30,7 @@ final class KeyFeed implements WatchFeed {
     private final boolean alike;
     private final Optional<HistoryRedactor> redactor;
     private Optional<ReadableFilter> filter = Optional.empty();
+    private Optional<Predicate<Need>> configRights = Optional.empty();
     private Optional<Step.Changed> found = Optional.empty();
 
     KeyFeed(WatchCursor cursor, WatchEvents events) {
@@ -45,6 +49,19 @@ final class KeyFeed implements WatchFeed {
     KeyFeed filteredBy(ReadableFilter readable) {
         filter = Optional.of(readable).filter(ReadableFilter::isPartial);
         return this;
+    }
+
+    /** Looks out for an entry of the configuration that encloses the range, as far as the caller may read it. */
+    KeyFeed ofConfig(Predicate<Need> may) {
+        configRights = Optional.of(may);
+        return this;
+    }
+
+    @Override
+    public Optional<String> obstacle(StateView view) {
+        return configRights
+                .flatMap(may -> EnclosingEntry.of(view, range().start(), may))
+                .map(EnclosingEntry::explanation);
     }
 
     @Override

@@ -48,6 +48,11 @@ public interface WatchFeed {
         return Optional.empty();
     }
 
+    /** Why this feed cannot deliver the changes that its watcher expects, in sentences. */
+    default Optional<String> obstacle(StateView view) {
+        return Optional.empty();
+    }
+
     /** Writes how far it has read into an object that has begun. */
     default void writePlace(JsonWriter json) {
         json.name("revision").number(readRevision());

@@ -18,6 +18,7 @@ import dev.parley.http.message.Answer;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
+import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
@@ -141,12 +142,17 @@ public final class WatchResource implements Resource {
                     && (from.isPresent() || events.withPrevious())
                     && !request.caller().mayThroughout(Need.of(Verb.READ, AccessKind.SECRET, range.range()));
             var readable = ReadableFilter.of(request.caller(), params, range.range());
-            WatchFeed feed = new KeyFeed(
+            KeyFeed feed = new KeyFeed(
                             new WatchCursor(watch, from.map(From::revision).orElse(read.revision() + 1)),
                             events,
                             seen.replica() == request.replica(),
                             needsRedaction ? Optional.of(new HistoryRedactor(request.caller()::may)) : Optional.empty())
                     .filteredBy(readable);
+            if (config) {
+                feed.ofConfig(request.caller()::may).obstacle(read.view()).ifPresent(why -> {
+                    throw read.mark(Problem.of(ProblemType.PATH_CONFLICT, why));
+                });
+            }
             Optional<WatchSnapshot> snapshot = initial && from.isEmpty()
                     ? Optional.of(new WatchSnapshot(range.range(), events, read.revision()))
                     : Optional.empty();

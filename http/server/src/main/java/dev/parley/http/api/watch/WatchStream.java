@@ -9,6 +9,7 @@ import dev.parley.http.message.HeapShare;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.StreamMemory;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
@@ -120,9 +121,7 @@ final class WatchStream implements Answer.Stream {
             }
             Duration untilDeadline = deadline.left();
             if (!untilDeadline.isPositive()) {
-                json.ascii("event: closing\ndata: ").object();
-                json.name("detail").text(PositionCheck.FAILURE).end().ascii("\n\n");
-                flush(out);
+                closing(PositionCheck.FAILURE, out);
                 throw new Answer.Dismissal();
             }
             Duration silence = Duration.ofNanos(parts.nanos().getAsLong() - writtenNanos);
@@ -138,12 +137,33 @@ final class WatchStream implements Answer.Stream {
             if (parts.clientGone().getAsBoolean()) {
                 return false;
             }
+            // The client connects again, and then gets the refusal that a new watch gets.
+            Optional<String> obstacle = obstacle();
+            if (obstacle.isPresent()) {
+                closing(obstacle.get(), out);
+                return false;
+            }
             bookmark();
             flush(out);
         }
         json.ascii("event: closing\ndata: {}\n\n");
         flush(out);
         return false;
+    }
+
+    private Optional<String> obstacle() {
+        if (feed.keyspace() != Keyspace.CONFIG) {
+            return Optional.empty();
+        }
+        try (EventOutput output = parts.output()) {
+            return output.view().flatMap(feed::obstacle);
+        }
+    }
+
+    private void closing(String detail, OutputStream out) throws IOException {
+        json.ascii("event: closing\ndata: ").object();
+        json.name("detail").text(detail).end().ascii("\n\n");
+        flush(out);
     }
 
     /** Ends the stream without waiting for the next bookmark if the client has hung up. Any thread; does not block. */
