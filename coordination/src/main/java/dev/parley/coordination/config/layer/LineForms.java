@@ -16,6 +16,12 @@ public final class LineForms {
 
     private static final Pattern SPECIAL_IN_DOUBLE_QUOTES = Pattern.compile("[\"$`\\\\]");
 
+    private static final String PIECE = "'([^']*+)'|\"([^\"]*+)\"|\\\\(')";
+    private static final Pattern QUOTED_PIECE = Pattern.compile(PIECE);
+
+    /** One variable of the form {@code env}: its name, and its value in quotes. */
+    static final Pattern ASSIGNMENT = Pattern.compile("\\G(\\w++)=((?:" + PIECE + ")++)\n");
+
     private LineForms() {}
 
     /** The output is ASCII, so {@link java.util.Properties} reads it correctly both from bytes and from text. */
@@ -76,7 +82,18 @@ public final class LineForms {
         return env(variables(scalars));
     }
 
-    static String env(Map<String, String> variables) {
+    /** The variables of a text that {@link #env} has written. */
+    public static Map<String, String> parseEnv(String text) {
+        Map<String, String> variables = new LinkedHashMap<>();
+        ASSIGNMENT
+                .matcher(text)
+                .results()
+                .forEach(line -> variables.put(
+                        line.group(1), QUOTED_PIECE.matcher(line.group(2)).replaceAll("$1$2$3")));
+        return variables;
+    }
+
+    public static String env(Map<String, String> variables) {
         StringBuilder text = new StringBuilder();
         variables.forEach((name, value) ->
                 text.append(name).append('=').append(quoted(value)).append('\n'));

@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
  */
 public final class ReaderWarnings {
     private static final int NAMES_SHOWN_MAX = 5;
-    private static final Pattern ASSIGNMENT = Pattern.compile("\\G(\\w++)=((?:'[^']*+'|\"[^\"]*+\"|\\\\')++)\n");
 
     /** Even between single quotes, python-dotenv has two escapes and expands references. No dotenv library joins quoted pieces. */
     private static final Pattern MISREAD_BY_DOTENV = Pattern.compile("\\\\[\\\\']|\\$\\{");
@@ -18,7 +17,7 @@ public final class ReaderWarnings {
 
     /** @param text in the form {@code env} */
     public static List<String> ofEnvFile(String text) {
-        List<String> names = ASSIGNMENT
+        List<String> names = LineForms.ASSIGNMENT
                 .matcher(text)
                 .results()
                 .filter(assignment ->

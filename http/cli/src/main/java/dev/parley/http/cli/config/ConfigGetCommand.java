@@ -39,7 +39,7 @@ public final class ConfigGetCommand extends AskingCommand {
             names = "--service",
             converter = OneLine.class,
             paramLabel = "<service>",
-            description = "Print the merged configuration of this service. Secrets stay sealed.")
+            description = "Print the merged configuration of this service.")
     String application = "";
 
     @Mixin
@@ -49,9 +49,9 @@ public final class ConfigGetCommand extends AskingCommand {
     boolean stale;
 
     @Option(
-            names = "--secret",
+            names = {"--secret", "--open-secrets"},
             description =
-                    "Print the secret at <path> as plain text. Requires the permission \"read secret\", and is audited.")
+                    "Print secrets as plain text: the one at <path>, or all of them with --service or --as env. Requires the permission \"read secret\", and is audited.")
     boolean opensSecret;
 
     @Option(
@@ -72,20 +72,21 @@ public final class ConfigGetCommand extends AskingCommand {
 
     @Override
     public void run() {
-        if (opensSecret) {
+        if (opensSecret && application.isEmpty() && !as.equals("env")) {
             printSecret();
             return;
         }
-        require(pointer.isEmpty(), "--pointer requires --secret");
+        require(pointer.isEmpty(), "--pointer requires --secret and the path of one entry");
         if (!application.isEmpty()) {
             require(path.isEmpty(), "--service prints a whole service, so it cannot be combined with a path");
             printEntries(
-                    profiles.read(this, application, requestedForm(), query()).text());
+                    profiles.read(this, application, requestedForm(), query() + (opensSecret ? "&secrets=open" : ""))
+                            .text());
             return;
         }
         require(profiles.profiles().isEmpty(), "--env requires --service");
         if (!as.isEmpty() || relative) {
-            printEntries(readPrefix(requestedForm(), path).text());
+            printPrefix();
             return;
         }
         require(!path.isEmpty(), "give the path of an entry, or use --as or --service to print several entries");
@@ -97,15 +98,21 @@ public final class ConfigGetCommand extends AskingCommand {
         }
     }
 
+    private void printPrefix() {
+        require(!opensSecret || seenBy.query().isEmpty(), "--secret and --instance together require --service");
+        NodeAnswer answer = readPrefix(requestedForm(), path);
+        String prefix = relative && !path.isEmpty() && !path.endsWith("/") ? path + "/" : path;
+        printEntries(opensSecret ? SealedVariables.opened(this, answer, prefix) : answer.text());
+    }
+
     private void printSecret() {
         require(
                 !path.isEmpty()
-                        && application.isEmpty()
                         && as.isEmpty()
                         && !relative
                         && profiles.profiles().isEmpty()
                         && seenBy.query().isEmpty(),
-                "--secret takes the full path of one entry, such as orders/prod/db/password, without --service, --env, --as, --relative or --instance");
+                "--secret takes the full path of one entry, such as orders/prod/db/password, without --env, --as, --relative or --instance; to open all secrets, use --service or --as env");
         String query = query() + (pointer.isEmpty() ? "" : "&pointer=" + Percent.encode(pointer));
         JsonNode value;
         try {
@@ -136,6 +143,9 @@ public final class ConfigGetCommand extends AskingCommand {
 
     /** The names are other users' text. These formats read the escapes back, except for an env file, whose names are plain. */
     private void printEntries(String body) {
+        if (as.equals("env") && !opensSecret) {
+            SealedVariables.requireNone(body);
+        }
         if (terminal.isOutTerminal() && !as.equals("env")) {
             terminal.printDocument(body);
         } else {
