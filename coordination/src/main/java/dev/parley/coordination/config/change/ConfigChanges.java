@@ -99,7 +99,7 @@ public record ConfigChanges(
         requireRights(context, Verb.WRITE, release.request());
         long checkedRevision;
         try (StateSnapshot read = context.readNewest()) {
-            Doubts.checkUnlessRepeated(context, read, release);
+            Doubts.checkUnlessRepeated(context, read, release, censuses.keys());
             checkedRevision = UnsealGuard.concerns(release.changes()) ? read.revision() : 0;
         }
         requireValid(context, release.request());

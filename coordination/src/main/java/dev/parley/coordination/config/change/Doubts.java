@@ -1,6 +1,7 @@
 package dev.parley.coordination.config.change;
 
 import dev.parley.coordination.config.read.StateSnapshot;
+import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.config.ChangeFootprint;
 import java.util.List;
@@ -20,8 +21,9 @@ public final class Doubts {
     private Doubts() {}
 
     /** @throws RefusedChange for the first doubt that the context does not allow */
-    static void check(ChangeContext context, StateSnapshot read, Release release) {
+    static void check(ChangeContext context, StateSnapshot read, Release release, SealingKeys keys) {
         unlessAllowed(context, Doubt.WOULD_UNSEAL, () -> UnsealGuard.check(read, release.changes()));
+        unlessAllowed(context, Doubt.PLAIN_PASSWORD, () -> PasswordGuard.check(context, read, release, keys));
     }
 
     /**
@@ -45,9 +47,9 @@ public final class Doubts {
     }
 
     /** As {@link #check}, for a request that makes no attempts. If it is repeated, it gets its first response even if it is doubtful by now. */
-    static void checkUnlessRepeated(ChangeContext context, StateSnapshot read, Release release) {
+    static void checkUnlessRepeated(ChangeContext context, StateSnapshot read, Release release, SealingKeys keys) {
         if (!context.isRepeated(read)) {
-            check(context, read, release);
+            check(context, read, release, keys);
         }
     }
 

@@ -55,7 +55,7 @@ public record DryRun(ConfigChanges changes, ChangeContext context) {
 
     private Assessment assessPermitted(StateSnapshot read, Release release, Detail detail, Set<Long> aborted) {
         ConfigProposer.Request change = release.request();
-        Doubts.checkUnlessRepeated(context, read, release);
+        Doubts.checkUnlessRepeated(context, read, release, changes.censuses().keys());
         ProposedLayers layers = requireValid(read, change, aborted);
         Optional<Census> census = detail != Detail.VALIDITY || change.plan().isPresent()
                 ? changes.censuses().take(context, read, change)

@@ -29,7 +29,7 @@ final class ReleaseCheck {
     /** @throws RefusedChange if the change is doubtful or invalid */
     Command command(StateSnapshot read, Release release) {
         ConfigProposer.Request change = release.request();
-        Doubts.check(context, read, release);
+        Doubts.check(context, read, release, changes.censuses().keys());
         changes.requireValid(context, change);
         ConfigChanges.requireSchemaRights(context, change);
         census = changes.censuses().take(context, read, change);

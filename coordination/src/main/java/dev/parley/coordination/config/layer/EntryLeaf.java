@@ -18,9 +18,10 @@ import tools.jackson.databind.node.ObjectNode;
  * to gigabytes. A collision merely treats one more value as a secret.
  *
  * @param nameWithoutIndexes the same for all elements of a list
+ * @param parentKey what {@code key} is for the enclosing object; empty if there is none
  * @param key the innermost object key, or else the path of the entry
  */
-public record EntryLeaf(long name, long nameWithoutIndexes, String key, JsonNode value) {
+public record EntryLeaf(long name, long nameWithoutIndexes, String parentKey, String key, JsonNode value) {
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -38,7 +39,7 @@ public record EntryLeaf(long name, long nameWithoutIndexes, String key, JsonNode
 
     /** Returns a copy of the value with each scalar replaced. */
     public static JsonNode replace(String entry, JsonNode value, Function<EntryLeaf, JsonNode> replacement) {
-        return new EntryLeaf(FNV_OFFSET, FNV_OFFSET, "", value)
+        return new EntryLeaf(FNV_OFFSET, FNV_OFFSET, "", "", value)
                 .member(PropertyNames.of(entry), value)
                 .replace(replacement);
     }
@@ -58,7 +59,7 @@ public record EntryLeaf(long name, long nameWithoutIndexes, String key, JsonNode
             ArrayNode copy = JsonNodeFactory.instance.arrayNode();
             for (JsonNode element : value) {
                 long indexed = extend(name, Integer.toString(copy.size()));
-                copy.add(new EntryLeaf(indexed, nameWithoutIndexes, key, element).replace(replacement));
+                copy.add(new EntryLeaf(indexed, nameWithoutIndexes, parentKey, key, element).replace(replacement));
             }
             return copy;
         }
@@ -67,7 +68,7 @@ public record EntryLeaf(long name, long nameWithoutIndexes, String key, JsonNode
 
     private EntryLeaf member(String memberKey, JsonNode member) {
         String unindexed = INDEX.matcher(memberKey).replaceAll("");
-        return new EntryLeaf(extend(name, memberKey), extend(nameWithoutIndexes, unindexed), unindexed, member);
+        return new EntryLeaf(extend(name, memberKey), extend(nameWithoutIndexes, unindexed), key, unindexed, member);
     }
 
     /** A letter marks the end of each number, so that {@code shop-1-12} differs from {@code shop-11-2}. */

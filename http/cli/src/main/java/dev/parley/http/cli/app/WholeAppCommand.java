@@ -46,6 +46,11 @@ abstract class WholeAppCommand extends PlannedCommand {
         }
     }
 
+    @Override
+    protected final Optional<String> unnamedLosses(ChangePlan plan) {
+        return Optional.empty();
+    }
+
     final CommandFailure noSuchApplication() {
         return new CommandFailure(ExitCode.FAILED, "there is no service named " + application);
     }

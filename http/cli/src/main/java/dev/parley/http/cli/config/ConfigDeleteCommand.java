@@ -150,6 +150,10 @@ public final class ConfigDeleteCommand extends ChangingCommand {
         }
         change.strict().check(ChangePlan.jsonOf(plan));
         plan.ifPresent(shown -> shown.warnings().forEach(this::warn));
+        if (!literal.isGiven() && !namesAll(paths)) {
+            plan.flatMap(shown -> shown.effect().losses())
+                    .ifPresent(losses -> confirmation.refuseUnattended(terminal, losses));
+        }
         if (isPrefix && !change.isReview()) {
             confirmation.require(terminal, () -> matches(paths), "Delete " + ChangeOptions.entries(paths.size()) + "?");
         } else {
@@ -157,6 +161,12 @@ public final class ConfigDeleteCommand extends ChangingCommand {
                     .ifPresent(shown ->
                             confirmation.require(terminal, () -> shown.describe(List.of()), "Make this change?"));
         }
+    }
+
+    /** Whether the argument spells out the layer or the service of each path, which {@code order} does not for {@code orders/}. */
+    private boolean namesAll(List<String> paths) {
+        String folder = path.endsWith("/") ? path : path + "/";
+        return LayerPath.split(path).isPresent() || paths.stream().allMatch(entry -> (entry + "/").startsWith(folder));
     }
 
     /** Counts the entries up to the next slash, which shows that the prefix {@code order} also matches {@code orders/}. */

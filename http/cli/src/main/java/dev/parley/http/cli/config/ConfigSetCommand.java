@@ -93,7 +93,7 @@ public final class ConfigSetCommand extends ChangingCommand {
         if (change.isDeferred() && !applied.equals("none")) {
             throw usageError("--applied cannot be combined with --stage or --review");
         }
-        byte[] value = value();
+        byte[] value = Sealing.offered(this, terminal, confirmation, path, value());
         var entry = new EntryChange(this, change, path, value);
         NodeAnswer answer = entry.make(
                 unseal,

@@ -6,6 +6,7 @@ import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NodeWarnings;
+import dev.parley.http.cli.shared.client.PasswordRefusal;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.store.data.LayerPath;
@@ -43,7 +44,7 @@ final class EntryChange {
     }
 
     /** A missing node unless the text is exactly one JSON value. */
-    private static JsonNode parse(String path, byte[] value) {
+    static JsonNode parse(String path, byte[] value) {
         try {
             return ChangeOptions.entry(path, value).path("value");
         } catch (CommandFailure malformed) {
@@ -69,6 +70,11 @@ final class EntryChange {
                 NodeWarnings.inBody(answer.json()).forEach(command::warn);
                 return answer;
             } catch (CommandFailure failure) {
+                if (failure.problem().has("allow") && !UnsealOption.isRefusal(failure)) {
+                    throw PasswordRefusal.advised(
+                            failure,
+                            "To seal a password, pass it on standard input to parley config set --secret, or to parley config seal.");
+                }
                 if (failure.status() != 412 || ifRevision >= 0 || attempt == ATTEMPTS_MAX) {
                     throw failure;
                 }

@@ -132,8 +132,8 @@ final class RolloutCommands {
         @Override
         public void run() {
             change.isStaged(); // reports malformed stages before standard input is read
-            var entry = new EntryChange(
-                    this, change, path, isString ? TypedText.asJson(this, 1, json) : TypedText.json(this, 1, json));
+            byte[] value = isString ? TypedText.asJson(this, 1, json) : TypedText.json(this, 1, json);
+            var entry = new EntryChange(this, change, path, Sealing.offered(this, terminal, confirmation, path, value));
             change.printResult(
                     this,
                     entry.make(

@@ -1,19 +1,28 @@
 package dev.parley.http.cli.config;
 
+import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.layer.Ambiguities;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.PlainPasswords;
 import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.coordination.config.layer.SpellingIndex;
 import dev.parley.coordination.secret.SealedText;
+import dev.parley.http.cli.config.files.OpenedSecrets;
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
+import dev.parley.http.cli.shared.client.PasswordRefusal;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
+import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import dev.parley.http.message.Percent;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LayerPath;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -57,6 +66,26 @@ final class Sealing {
                             "warning: this cluster does not enforce access control, so anyone who can reach it can open the secret");
         }
         return answer;
+    }
+
+    /** Returns the JSON value with its passwords sealed if it has any and a user at a terminal agrees, and otherwise as it is. */
+    static byte[] offered(
+            ChangingCommand command, Terminal terminal, Confirmation confirmation, String path, byte[] value) {
+        Optional<LayerPath> parts = LayerPath.of(path);
+        if (parts.isEmpty() || command.allow.allows(Doubt.PLAIN_PASSWORD) || terminal.inKind() != StreamKind.TERMINAL) {
+            return value;
+        }
+        JsonNode json = EntryChange.parse(path, value);
+        if (PlainPasswords.in(path, json).isEmpty()
+                || !confirmation.accepts(terminal, PasswordRefusal.offer(List.of(path)))) {
+            return value;
+        }
+        JsonNode sealed = PlainPasswords.replace(
+                path,
+                json,
+                leaf -> OpenedSecrets.sealed(
+                        command, parts.get().layer(), leaf.value().asString("")));
+        return Bytes.utf8(sealed.toString()).toArray();
     }
 
     /** Has a node seal a sealed text with its current key. The secret never reaches this process. */

@@ -198,7 +198,7 @@ final class IntendedChangeTest {
     void onlyATerminalShowsTheEffect() {
         admin("config set orders/_base/pool 5");
         admin("config set orders/prod/hosts [\"a\",\"b\"]");
-        admin("config set orders/prod/password --string old-password");
+        admin("config set orders/prod/password --string old-password --allow plain-password");
 
         assertEquals("orders (prod): pool 20 -> 30", lastLineAtTerminal("config set orders/prod/pool 30"));
         assertEquals("orders (prod): pool 30 -> 5", lastLineAtTerminal("config delete orders/prod/pool"));

@@ -344,8 +344,9 @@ class SecretsTest {
             String owner = enforced.user("owner", "read config *", "read secret orders/prod/*");
             String entry = "/v1/config/orders/prod/db";
             String value = "{\"host\":\"db-1\",\"password\":\"" + SECRET + "\"}";
-            long plain =
-                    enforced.done("PUT " + entry + " " + value).path("revision").asLong();
+            long plain = enforced.done("PUT " + entry + "?allow=plain-password " + value)
+                    .path("revision")
+                    .asLong();
             String rollout = "/v1/config-rollouts/"
                     + enforced.done("POST /v1/config-rollouts {\"changes\":[{\"path\":\"orders/prod/db\",\"value\":"
                                     + value.replace("db-1", "db-2")

@@ -52,7 +52,7 @@ public record RandomChange(
 
     private static final List<String> LAYERS = List.copyOf(READERS.keySet());
     private static final List<String> WRITTEN = List.of(
-            "checkout/enabled checkout.enabled db/pool db.pool db/host hosts hosts[0] hosts[1] hosts[4] sources[0].password sources[1].url pages[404] pages[500]"
+            "checkout/enabled checkout.enabled db/pool db.pool db/host hosts hosts[0] hosts[1] hosts[4] sources[0].user sources[1].url pages[404] pages[500]"
                     .split(" "));
 
     public static RandomChange of(Random random) {
@@ -95,7 +95,7 @@ public record RandomChange(
         }
         ArrayNode sources = JSON.arrayNode();
         for (int i = random.nextInt(2); i < 2; i++) {
-            sources.addObject().put("url", text(random)).put("password", text(random));
+            sources.addObject().put("url", text(random)).put("user", text(random));
         }
         for (Map.Entry<String, JsonNode> list : List.of(
                 Map.entry("hosts", valueFor(random, "hosts")), Map.<String, JsonNode>entry("sources", sources))) {

@@ -2,9 +2,11 @@ package dev.parley.http.cli.config.files;
 
 import dev.parley.http.api.overview.PipelineWrites;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.PasswordRefusal;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.FreeText;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,7 +67,13 @@ public final class ApplyCommand extends FilesCommand {
         attachSchemas(plan);
     }
 
+    @Override
+    boolean acceptsSealing(List<String> paths) {
+        return confirmation.accepts(terminal, PasswordRefusal.offer(paths));
+    }
+
     private void publish(ObjectNode body, FilePlan plan) {
+        unnamedLosses().ifPresent(losses -> confirmation.refuseUnattended(terminal, losses));
         if (isDestructive()) {
             confirmation.require(terminal, () -> describe(plan), "Make these changes?");
         }

@@ -1,22 +1,28 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.OwnPermissions;
+import dev.parley.http.cli.shared.client.PasswordRefusal;
 import dev.parley.http.cli.shared.client.StrictOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.message.Percent;
 import dev.parley.store.view.ApplicationSchemas;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -24,12 +30,17 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What {@code plan} and {@code apply} share: their options, the comparison, and the wording of a node's refusal. */
 abstract class FilesCommand extends ChangingCommand {
-    /** Tells a node that the changes come from files, whose indices name whole lists. */
-    private static final Map<String, String> HEADERS =
-            Map.of("Content-Type", "application/json", "Parley-Source", "files");
-
     @Mixin
     FileOptions options = new FileOptions();
+
+    @Option(
+            names = "--seal",
+            description = "Store the passwords, tokens and private keys that the files have in plain text as secrets."
+                    + " The files stay as they are.")
+    boolean sealsPasswords;
+
+    /** Whether the files have new passwords in plain text that could be sealed. */
+    private boolean hasPlainPasswords;
 
     private final List<UnfilledLayer> unfilled = new ArrayList<>();
 
@@ -70,7 +81,8 @@ abstract class FilesCommand extends ChangingCommand {
                 OpenedSecrets.seal(this, options.manifest().secrets(), layer, entries, revision.orElseThrow());
             }
         }
-        List<FileDiff> diffs = new ArrayList<>(compare(files.layers(), stored));
+        sealPasswords(files.layers(), stored);
+        List<FileDiff> diffs = new ArrayList<>(advisingSeal(() -> compare(files.layers(), stored)));
         diffs.forEach(diff -> diff.warnOfLostTypes(this::warnOfChange));
         boolean hasLayers = options.to.isEmpty() || !files.applications().isEmpty();
         List<String> storedLayers = hasLayers ? storedPrefixes() : List.of();
@@ -81,7 +93,6 @@ abstract class FilesCommand extends ChangingCommand {
             listSchemasWithoutFile(files, stored);
             listApplicationsWithoutFile(files, storedLayers);
         }
-        diffs.forEach(diff -> PlanSecrets.warnings(diff).forEach(this::warn));
         diffs.forEach(diff -> SpringWarnings.causedBy(diff).forEach(this::warnOfChange));
         var plan = new FilePlan(
                 diffs,
@@ -95,6 +106,34 @@ abstract class FilesCommand extends ChangingCommand {
             files.applications().forEach(new StandingWarnings(stored, storedLayers, this::warn)::check);
         }
         return plan;
+    }
+
+    private void sealPasswords(List<FileLayer> layers, StoredEntries stored) {
+        List<FilePasswords> passwords =
+                layers.stream().map(layer -> new FilePasswords(layer, stored)).toList();
+        List<String> paths =
+                passwords.stream().flatMap(layer -> layer.newPaths().stream()).toList();
+        if (sealsPasswords || (!paths.isEmpty() && !allow.allows(Doubt.PLAIN_PASSWORD) && acceptsSealing(paths))) {
+            passwords.forEach(layer -> layer.seal(this));
+        } else {
+            hasPlainPasswords = !paths.isEmpty();
+        }
+    }
+
+    /** Offers to seal the passwords at these paths. */
+    boolean acceptsSealing(List<String> paths) {
+        return false;
+    }
+
+    private <T> T advisingSeal(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (CommandFailure failure) {
+            throw hasPlainPasswords
+                    ? PasswordRefusal.advised(
+                            failure, "To seal the passwords of the files on their way in, add --seal.")
+                    : failure;
+        }
     }
 
     private List<FileDiff> compare(List<FileLayer> layers, StoredEntries stored) {
@@ -225,7 +264,12 @@ abstract class FilesCommand extends ChangingCommand {
             release.set("stages", stages);
             release.putObject("stop_when").put("silent", ChangeOptions.SILENT_DEFAULT);
         }
-        effect = PlanEffect.of(send("/v1/config-plans", release, plan).json());
+        effect = PlanEffect.of(
+                advisingSeal(() -> send("/v1/config-plans", release, plan)).json());
+        if (!allow.allows(Doubt.PLAIN_PASSWORD)) {
+            // The node has let these pass, because it is not certain or is of version 1.5.
+            plan.layers().forEach(diff -> PlanSecrets.warnings(diff).forEach(this::warn));
+        }
         if (stages.isEmpty() && !effect.needsRollout()) {
             effect = effect.withoutTargets();
         }
@@ -245,6 +289,14 @@ abstract class FilesCommand extends ChangingCommand {
         return effect.isDestructive();
     }
 
+    /** The losses of the last dry run, unless the options name their layers or ask to delete layers. */
+    final Optional<String> unnamedLosses() {
+        boolean areNamed = options.pruneLayers
+                || options.application.isPresent()
+                || options.to.filter(prefix -> !prefix.matches("/?")).isPresent();
+        return areNamed ? Optional.empty() : effect.losses();
+    }
+
     final List<String> describe(FilePlan plan) {
         return PlanReport.describe(plan, effect);
     }
@@ -259,10 +311,24 @@ abstract class FilesCommand extends ChangingCommand {
         return json;
     }
 
+    /** Tells a node that the changes come from files, whose indices name whole lists, or from an export, which was accepted before. */
+    private Map<String, String> headers() {
+        boolean isExport = options.arguments.stream().allMatch(FilesCommand::isExported);
+        return Map.of("Content-Type", "application/json", "Parley-Source", isExport ? "stored" : "files");
+    }
+
+    private static boolean isExported(Path argument) {
+        return !argument.equals(FileLoader.STANDARD_INPUT)
+                && Files.isRegularFile(
+                        Files.isDirectory(argument)
+                                ? argument.resolve(ExportManifest.NAME)
+                                : argument.resolveSibling(ExportManifest.NAME));
+    }
+
     /** Sends a release or roll-out, and rewords a refusal in terms of the files. */
     final NodeAnswer send(String url, ObjectNode body, FilePlan plan) {
         try {
-            return ask("POST", url, body.toString().getBytes(StandardCharsets.UTF_8), HEADERS);
+            return ask("POST", url, body.toString().getBytes(StandardCharsets.UTF_8), headers());
         } catch (CommandFailure failure) {
             throw Refusals.explained(failure, plan);
         }

@@ -76,13 +76,15 @@ public final class OpenedSecrets {
             if (sealed.containsKey(location) && scalar.equals(opened.get(location))) {
                 return sealed.get(location);
             }
-            ObjectNode request = JsonNodeFactory.instance
-                    .objectNode()
-                    .put(
-                            "layer",
-                            LayerPath.split(location).map(LayerPath::layer).orElse(""))
-                    .put("value", scalar.asString("null"));
-            return command.post("/v1/config-seals", request).json().path("sealed");
+            return sealed(
+                    command, LayerPath.split(location).map(LayerPath::layer).orElse(""), scalar.asString("null"));
         }));
+    }
+
+    /** Has a node seal a secret for a layer. */
+    public static JsonNode sealed(AskingCommand command, String layer, String secret) {
+        ObjectNode request =
+                JsonNodeFactory.instance.objectNode().put("layer", layer).put("value", secret);
+        return command.post("/v1/config-seals", request).json().path("sealed");
     }
 }

@@ -35,7 +35,7 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
     public static final PlanEffect UNKNOWN =
             new PlanEffect(MissingNode.getInstance(), List.of(), Targets.NONE, MissingNode.getInstance());
 
-    private static final Set<String> LOSSES = Set.of("empties-layer", "deletes-secret", "loses-access");
+    private static final Set<String> LOSSES = Set.of("empties-layer", "deletes-secret");
     private static final int NAMES_SHOWN_MAX = 5;
     private static final int VALUES_SHOWN_MAX = 50;
 
@@ -46,9 +46,20 @@ public record PlanEffect(JsonNode json, List<Obstacle> obstacles, Targets target
 
     /** Whether the change empties a layer, deletes a secret or locks users out, which a user at a terminal must confirm. */
     public boolean isDestructive() {
+        return losses().isPresent() || !messagesOf(Set.of("loses-access")).isEmpty();
+    }
+
+    /** Names the layers that the change empties and the secrets that it deletes. Even a script must confirm those that it has not named. */
+    public Optional<String> losses() {
+        return Optional.of(String.join(", and ", messagesOf(LOSSES))).filter(text -> !text.isEmpty());
+    }
+
+    private List<String> messagesOf(Set<String> types) {
         return plan.path("warnings")
                 .valueStream()
-                .anyMatch(warning -> LOSSES.contains(warning.path("type").asString("")));
+                .filter(warning -> types.contains(warning.path("type").asString("")))
+                .map(warning -> ControlCharacters.escape(warning.path("message").asString("")))
+                .toList();
     }
 
     public boolean needsRollout() {

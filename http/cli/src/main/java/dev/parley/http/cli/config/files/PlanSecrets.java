@@ -3,6 +3,7 @@ package dev.parley.http.cli.config.files;
 import dev.parley.coordination.config.edit.FileValue;
 import dev.parley.coordination.config.edit.LayerDiff.Item;
 import dev.parley.coordination.config.layer.EntryLeaf;
+import dev.parley.coordination.config.layer.PlainPasswords;
 import dev.parley.coordination.secret.SealedText;
 import java.util.List;
 import java.util.Set;
@@ -120,11 +121,13 @@ public final class PlanSecrets {
         return item.to().stream().flatMap(to -> EntryLeaf.of(item.path(), to.value()).stream());
     }
 
+    /** Hiding an innocent value does no harm, so this accepts more than a node refuses. */
     private static boolean looksSecret(EntryLeaf leaf) {
         String text = leaf.value().asString("");
-        return !leaf.isSealed()
-                && !HARMLESS.matcher(text).matches()
-                && (SECRET_NAME.matcher(leaf.key()).find()
-                        || URL_WITH_PASSWORD.matcher(text).find());
+        return PlainPasswords.isPassword(leaf)
+                || (!leaf.isSealed()
+                        && !HARMLESS.matcher(text).matches()
+                        && (SECRET_NAME.matcher(leaf.key()).find()
+                                || URL_WITH_PASSWORD.matcher(text).find()));
     }
 }

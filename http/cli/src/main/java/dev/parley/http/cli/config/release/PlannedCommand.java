@@ -11,6 +11,7 @@ import dev.parley.http.cli.shared.terminal.Confirmation;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.FreeText;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
@@ -68,6 +69,7 @@ public abstract class PlannedCommand extends ChangingCommand {
         if (!obstacles.isEmpty()) {
             throw Obstacle.refusal(obstacles);
         }
+        unnamedLosses(plan).ifPresent(losses -> confirmation.refuseUnattended(terminal, losses));
         if (needsConfirmation(plan) || !steps.isEmpty()) {
             confirmation.require(terminal, () -> plan.describe(steps), "Make these changes?");
         }
@@ -79,6 +81,11 @@ public abstract class PlannedCommand extends ChangingCommand {
         return plan.effect().obstacles().stream()
                 .filter(obstacle -> !obstacle.isClearedBy(change))
                 .toList();
+    }
+
+    /** The losses whose deletion the command's arguments do not ask for by name. */
+    protected Optional<String> unnamedLosses(ChangePlan plan) {
+        return plan.effect().losses();
     }
 
     boolean needsConfirmation(ChangePlan plan) {

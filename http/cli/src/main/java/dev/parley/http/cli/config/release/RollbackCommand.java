@@ -74,6 +74,13 @@ public final class RollbackCommand extends RevertingCommand {
                 || ((!isRevision() || (change.isStaged() && !change.isReview())) && !plan.isEmpty());
     }
 
+    /** The path of a rollback says what to revert, and not that it may be lost. */
+    @Override
+    protected Optional<String> unnamedLosses(ChangePlan plan) {
+        String hint = isRevision() ? " (" + point + " is a revision; an age needs a unit, as in 2h)" : "";
+        return super.unnamedLosses(plan).map(losses -> losses + hint);
+    }
+
     private boolean abortRollouts(ChangePlan plan) {
         List<RolloutInRange> within =
                 plan.rollouts().stream().filter(RolloutInRange::isAborted).toList();

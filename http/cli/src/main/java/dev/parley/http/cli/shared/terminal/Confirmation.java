@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** Asks a user at a terminal before a far-reaching change. A script is never asked. */
+/** Asks a user at a terminal before a far-reaching change. A script is never asked, but some changes need its {@code --yes}. */
 public final class Confirmation {
     private static final int ANSWER_CHARS_MAX = 1_000;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask for confirmation at a terminal.")
+            description = "Confirm the change without being asked.")
     private boolean isGiven;
 
     /**
@@ -24,11 +24,20 @@ public final class Confirmation {
             return;
         }
         preview.get().forEach(terminal.err()::println);
-        terminal.err().print(question + " [y/N] ");
-        terminal.err().flush();
-        if (!readLine(terminal.in()).strip().matches("(?i)y|yes")) {
+        if (!agrees(terminal, question)) {
             throw new CommandFailure(ExitCode.FAILED, "canceled; nothing was changed");
         }
+    }
+
+    /** Whether a user at a terminal accepts an offer. With {@code --yes}, nobody is asked and nothing is accepted. */
+    public boolean accepts(Terminal terminal, String offer) {
+        return !isGiven && canAsk(terminal) && agrees(terminal, offer);
+    }
+
+    private static boolean agrees(Terminal terminal, String question) {
+        terminal.err().print(question + " [y/N] ");
+        terminal.err().flush();
+        return readLine(terminal.in()).strip().matches("(?i)y|yes");
     }
 
     /**

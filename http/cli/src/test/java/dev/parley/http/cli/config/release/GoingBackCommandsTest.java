@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -136,20 +137,30 @@ final class GoingBackCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "config rollback shop/live/ 2",
-                "config undo SECRET",
-                "config delete shop/live/password",
-                "config delete --prefix shop/",
-                "service delete shop"
-            })
-    void everyCommandAsksAtATerminalBeforeItEmptiesALayerAndTellsAScriptWhatItDeleted(String command) {
+    @CsvSource({
+        "config rollback shop/live/ 2, true",
+        "config rollback shop/live/password 2, true",
+        "config undo SECRET, true",
+        "config delete --prefix shop/li, true",
+        "config delete shop/live/password, false",
+        "config delete --prefix shop/live/pass, false",
+        "config delete --prefix shop/live, false",
+        "config delete --prefix shop/, false",
+        "service delete shop, false"
+    })
+    void aLossNeedsConfirmationAtATerminalAndInAScriptThatDoesNotNameIt(String command, boolean needsYes) {
         String line = command.replace("SECRET", admin("config set shop/live/password --secret"));
 
         node.runAtTerminal("admin", line, "\n").assertFails(ExitCode.FAILED, "canceled");
+        if (needsYes) {
+            node.run("admin", line).assertFails(ExitCode.FAILED, "add --yes");
+        }
         assertEquals("shop/live/password", admin("config list shop/"));
-        assertNotes("admin", line, "deletes every entry of shop/live/", "deletes a secret in shop/live/password");
+        assertNotes(
+                "admin",
+                needsYes ? line + " --yes" : line,
+                "deletes every entry of shop/live/",
+                "deletes a secret in shop/live/password");
         assertEquals("", admin("config list shop/"));
     }
 
@@ -162,6 +173,19 @@ final class GoingBackCommandsTest {
 
         node.runAtTerminal("dev", apply, "\n").assertFails(ExitCode.FAILED, "canceled");
         assertNotes("dev", apply, "deletes every entry of shop/live/");
+    }
+
+    @Test
+    void aScriptConfirmsTheReviewOfALoss() {
+        admin("config set shop/live/pool 20");
+        String request = "config rollback shop/live/ 2 --review";
+        node.run("dev", request).assertFails(ExitCode.FAILED, "2 is a revision");
+
+        String approval = "config review approve " + node.output("dev", request + " --yes");
+        node.run("lead", approval).assertFails(ExitCode.FAILED, "add --yes");
+        assertEquals("20", admin("config get shop/live/pool"));
+        node.output("lead", approval + " --yes");
+        assertEquals("", admin("config list shop/"));
     }
 
     @Test

@@ -154,7 +154,7 @@ final class ReleaseCommandsTest {
         String undo = "config undo " + revisionOfLastChange();
         assertRefused("dev", "config undo " + finished, undo);
         assertRefused("dev", "config undo " + step, undo);
-        admin(undo);
+        admin(undo + " --yes");
         assertEquals("", admin("config list shop/"));
     }
 
@@ -269,7 +269,7 @@ final class ReleaseCommandsTest {
             String output = node.output("tester", "config " + command);
             assertTrue(output.contains("test") && output.lines().count() == 1, output);
         }
-        node.output("tester", "config undo " + revision);
+        node.output("tester", "config undo --yes " + revision);
         assertEquals("", admin("config list orders/test/"));
     }
 }
