@@ -194,7 +194,9 @@ abstract class WholeAppCommand extends PlannedCommand {
         for (AppStep step : steps) {
             try {
                 if (step.schemaPrefix().isPresent()) {
-                    change.emergency().send(step.url(), url -> send(step, url));
+                    change.emergency().send(step.url(), url -> step.body()
+                            .map(schema -> PrefixSchemas.attachCopy(this, url, schema))
+                            .orElseGet(() -> delete(url)));
                 } else {
                     send(step, step.url());
                 }

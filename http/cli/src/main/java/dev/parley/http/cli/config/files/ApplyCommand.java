@@ -121,7 +121,8 @@ public final class ApplyCommand extends FilesCommand {
                 change.emergency()
                         .send(
                                 PrefixSchemas.urlOfCopy(schema.path()),
-                                url -> put(url, schema.wanted().schema()));
+                                url -> PrefixSchemas.attachCopy(
+                                        this, url, schema.wanted().schema()));
             } catch (CommandFailure failure) {
                 throw failure.withContext(
                                 "the entries are stored, but the schema of " + schema.path() + " was not attached: ")

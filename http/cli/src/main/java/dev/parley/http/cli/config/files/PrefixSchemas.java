@@ -1,9 +1,11 @@
 package dev.parley.http.cli.config.files;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.message.Percent;
 import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Key;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +36,15 @@ public final class PrefixSchemas {
     /** The URL at which to attach a schema that was accepted before, in an export or under a service's former name. */
     public static String urlOfCopy(String prefix) {
         return url(prefix) + (copyNeedsForce(prefix) ? "?force=true" : "");
+    }
+
+    /** Attaches a schema that was accepted before, and tells the node so, because the schema is to keep its verdicts. */
+    public static NodeAnswer attachCopy(AskingCommand command, String url, JsonNode schema) {
+        return command.ask(
+                "PUT",
+                url,
+                schema.toString().getBytes(StandardCharsets.UTF_8),
+                Map.of("Content-Type", "application/json", "Parley-Source", "stored"));
     }
 
     /** A node refuses a new prefix whose final star matches nothing, but a stored one must not stop a rename or an import halfway. */

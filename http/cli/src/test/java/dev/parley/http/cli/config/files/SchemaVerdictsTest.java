@@ -9,6 +9,7 @@ import dev.parley.store.data.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,22 @@ final class SchemaVerdictsTest {
         output("config set old/_schema {}");
         output("config rollback --yes old/ " + revision);
         assertEquals(ACCEPTED, verdicts(server, "old"));
+        output("service rename --yes old moved");
+
+        output("config set new/prod/pool 1");
+        output("config schema set new/prod/mail " + OF_PREFIX);
+        output("config set new/_schema " + OF_SERVICE);
+        output("config export " + directory);
+        try (TestServer target = TestServer.start()) {
+            target.node().useNewestFormat();
+            run(target, "config apply " + directory).output();
+            assertEquals(
+                    List.of(ACCEPTED, ACCEPTED, REJECTED),
+                    List.of(verdicts(server, "moved"), verdicts(target, "moved"), verdicts(target, "new")));
+            assertEquals(
+                    server.get("/v1/config-schemas/moved/prod/mail").json(),
+                    target.get("/v1/config-schemas/moved/prod/mail").json());
+        }
     }
 
     @Test
