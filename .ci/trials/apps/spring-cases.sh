@@ -113,7 +113,7 @@ binding() {
   build_starter
   path=$(class_path RandomFiles client "$older_boot")
   "${small_java[@]}" -cp "$path" RandomFiles "$logs/files" "${SEEDS:-96}"
-  "$parley" config apply "$logs/files" --env prod,extra >"$logs/apply.log" 2>&1
+  "$parley" config apply "$logs/files" --env prod,extra --allow list-element,spelled-type >"$logs/apply.log" 2>&1
   for boot in "${boots[@]}"; do
     if [ "$boot" = "$older_boot" ]; then
       path=$(class_path BoundValues client "$boot")

@@ -174,11 +174,11 @@ def cluster_wide(trial: Trial) -> None:
     read = adapter.call("get-config", path=note)
     expect("the entry", (value, both), (read["value"], read["revision"]))
     commit(adapter, {note: None})
-    spellings = [f"{trial.app}/prod/{name}" for name in ("max-size", "maxSize")]
-    for size, path in enumerate(spellings):
-        commit(adapter, {path: size})
-    eventually("a warning names the other spelling", True, lambda: "max-size" in adapter.log())
-    commit(adapter, dict.fromkeys(spellings))
+    size = f"{trial.app}/prod/max-size"
+    commit(adapter, {size: 1})
+    commit(adapter, {size: "1MB"})
+    eventually("a warning names the value whose type changes", True, lambda: "max-size" in adapter.log())
+    commit(adapter, {size: None})
 
     mentions(refused("rejected", try_change(adapter, {note: "fine", "limits/pool": "thirty"})), "limits/pool.*integer")
     trial.cluster.call("PUT", f"/v1/config-freezes?prefix={trial.app}/prod/&comment=sale")

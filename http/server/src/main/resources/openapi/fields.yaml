@@ -57,6 +57,7 @@ common:
   stamp: A Lamport timestamp
   token: The fencing token, which is greater than that of every earlier grant
   restores: The revision whose stable values a release restores. With `write incident` on its paths, such a release passes protections and freezes
+  source: The word files or stored, as in the header Parley-Source. The release of a plan has it where it is needed
   unchanged: Refuses the change if certain entries have changed since a revision
   value: The value as text
   value_base64: The value in Base64, as an alternative to value

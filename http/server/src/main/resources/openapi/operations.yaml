@@ -109,7 +109,7 @@ elections:
 
 configuration:
   PUT /v1/config/<path>:
-    {id: putConfig, does: Set an entry, ask: /v1/config/db/pool, query: [change, comment], body: json, example: 20, 200: ConfigChanged, 201: ConfigChanged, 202: ConfigChanged}
+    {id: putConfig, does: Set an entry, ask: /v1/config/db/pool, query: [change, comment], headers: [Parley-Source], body: json, example: 20, 200: ConfigChanged, 201: ConfigChanged, 202: ConfigChanged}
   GET /v1/config/<path>:
     {id: getConfig, does: Read an entry, ask: /v1/config/db/pool, query: [read, revision, client], headers: [Prefer, Parley-Client], answer headers: [Parley-Create-Revision, Parley-Version, Preference-Applied], 200: json}
   GET /v1/config:

@@ -221,7 +221,7 @@ schemas:
   ConfigChanges: {revision: integer, events: [ConfigEvent], next: integer}
   ConfigEvent: {type: text, path: text, (value): json, (create_revision): integer, (mod_revision): integer, (version): integer, (prev): json}
   Report: {client: text, (path): text, (prefix): text, revision: integer, status: text, (reason): text, (node): text, (at): time}
-  RolloutPlan: {changes: [ConfigChange], (stages): [Stage], (untried): [text], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince, (restores): integer}
+  RolloutPlan: {changes: [ConfigChange], (stages): [Stage], (untried): [text], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince, (restores): integer, (source): text}
   Target: {name: text, (application): text, (profiles): text, instances: integer, protected: boolean, state: text, (covered_by): text, (accepted_by): text, (canaries): integer, (rejected): integer}
   TargetList: {items: [Target], untried: integer, omitted: integer}
   Stage: {(percent): integer, (instances): integer, (labels): text, for: duration, (revision): integer, (at): time}
@@ -256,9 +256,9 @@ schemas:
   PendingSecret: {path: text, kind: text, (review): text, keys: [text], (problem): text}
   CredentialEntry: {kind: text, name: text, (mod_revision): integer, keys: [text], (problem): text}
   SecretSummary: {stored: integer, unopenable: integer, keys: [text], missing_keys: [text]}
-  Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince, (restores): integer}
+  Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince, (restores): integer, (source): text}
   Rollback: {(path): text, (prefix): text, revision: integer, (literal): boolean, (comment): text, (unchanged): UnchangedSince, (abort_rollouts): boolean}
-  PlanRequest: {(changes): [ConfigChange], (unchanged): UnchangedSince, (restores): integer, (set): EntryToSet, (edit): EntriesToEdit, (assign): ValuesToAssign, (apply): FilesToApply, (promote): Promotion, (undo): Undo, (rollback): Rollback, (rename): Rename, (remove): Removal, (review): text, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (untried): [text]}
+  PlanRequest: {(changes): [ConfigChange], (unchanged): UnchangedSince, (restores): integer, (source): text, (set): EntryToSet, (edit): EntriesToEdit, (assign): ValuesToAssign, (apply): FilesToApply, (promote): Promotion, (undo): Undo, (rollback): Rollback, (rename): Rename, (remove): Removal, (review): text, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (untried): [text]}
   EntriesToEdit: {changes: [ConfigChange]}
   ValuesToAssign: {values: [ValueToAssign]}
   ValueToAssign: {layer: text, name: text, (value): json, (delete): boolean, (path): text}
@@ -289,7 +289,7 @@ schemas:
   ProtectionList: {revision: integer, items: [Protection], (filtered): boolean}
   Freeze: {(profile): text, (prefix): text, comment: text, author: text, at: time}
   FreezeList: {revision: integer, items: [Freeze], (filtered): boolean}
-  ReviewRequest: {(changes): [ConfigChange], (rollback): Rollback, (schemas): [SchemaEdit], (stages): [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince, (restores): integer}
+  ReviewRequest: {(changes): [ConfigChange], (rollback): Rollback, (schemas): [SchemaEdit], (stages): [Stage], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince, (restores): integer, (source): text}
   SchemaEdit: {prefix: text, (schema): json, (delete): boolean, (force): boolean}
   ReviewSchema: {prefix: text, (schema): json, (delete): boolean, (force): boolean, (current): json, (current_omitted): boolean}
   ReviewChange: {path: text, (value): json, (delete): boolean, (current): json, (current_omitted): boolean}

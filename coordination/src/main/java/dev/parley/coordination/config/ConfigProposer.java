@@ -10,7 +10,6 @@ import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.UnchangedSince;
-import dev.parley.store.config.CommitGuard;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -216,16 +215,15 @@ public final class ConfigProposer {
 
     /** @param replayed whether an earlier copy of the same request had made the proposal */
     public record Proposed(Agreement agreement, boolean replayed) {
-        /** Whether nothing was changed, and only because another change came between the check and the commit. */
-        public boolean isOvertaken() {
+        /** What the state machine has decided in place of a commit, if anything. */
+        public Optional<Outcome> refusal() {
             return switch (agreement) {
-                case Agreement.NotCommitted(ConfigProposal ended) ->
-                    ended.verdict() instanceof Verdict.Refused(Outcome why) && CommitGuard.isOvertaken(why);
+                case Agreement.NotCommitted(ConfigProposal ended)
+                when ended.verdict() instanceof Verdict.Refused(Outcome why) -> Optional.of(why);
                 case Agreement.NotProposed(Result.Decided(Outcome.Replayed(long at, Outcome first), long now)) ->
-                    CommitGuard.isOvertaken(first);
-                case Agreement.NotProposed(Result.Decided(Outcome outcome, long now)) ->
-                    CommitGuard.isOvertaken(outcome);
-                default -> false;
+                    Optional.of(first);
+                case Agreement.NotProposed(Result.Decided(Outcome outcome, long now)) -> Optional.of(outcome);
+                default -> Optional.empty();
             };
         }
     }

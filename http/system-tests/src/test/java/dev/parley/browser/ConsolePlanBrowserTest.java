@@ -220,7 +220,7 @@ final class ConsolePlanBrowserTest {
     }
 
     private void aDraftOfSeveralValuesChangesAllSpellings() {
-        console.send("POST", "/v1/config-releases", """
+        console.send("POST", "/v1/config-releases?allow=other-spelling,list-element", """
                 {"changes":[{"path":"orders/prod/HOSTS_0","value":"b"}, {"path":"orders/prod/Hosts[1]","value":"c"}]}""");
         visit("services?service=orders");
         edit("db.pool", "9");

@@ -6,13 +6,18 @@ import dev.parley.coordination.config.queue.ChangeTurn;
 import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.coordination.json.MalformedJson;
 import dev.parley.store.command.Command;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.config.ChangeFootprint;
+import dev.parley.store.config.CommitGuard;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.turns.Turns;
+import dev.parley.store.view.ConfigProposal;
+import dev.parley.store.view.ConfigProposals;
 import dev.parley.store.view.RememberedAnswers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -73,6 +78,15 @@ public final class ChangeAttempts {
         return context.replica().view().map(StateSnapshot::new).orElseGet(() -> context.readNewest(left()));
     }
 
+    /** An ended proposal keeps only its paths. */
+    List<ConfigChange> proposedBefore(ConfigProposal ended) {
+        try (StateSnapshot read = read()) {
+            return ConfigProposals.asProposed(read.view(), ended.id())
+                    .orElse(ended)
+                    .changes();
+        }
+    }
+
     private Duration left() {
         return Duration.ofNanos(Math.max(0, deadline - nanos.getAsLong()));
     }
@@ -93,7 +107,10 @@ public final class ChangeAttempts {
                 }
                 Optional<ConfigProposer.Proposed> proposed =
                         result.map(known -> proposer.awaitVotes(known, deadline, turn::stillPending));
-                if (proposed.filter(ConfigProposer.Proposed::isOvertaken).isEmpty()) {
+                Optional<Outcome> refusal = proposed.flatMap(ConfigProposer.Proposed::refusal);
+                if (refusal.filter(computation::isOvertakenBy).isPresent()) {
+                    turn.forgetReservation();
+                } else if (refusal.filter(CommitGuard::isOvertaken).isEmpty()) {
                     return proposed;
                 }
             }

@@ -3,6 +3,7 @@ package dev.parley.coordination.config.change;
 import dev.parley.coordination.config.queue.ChangedPaths;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.Outcome;
 import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.data.MapView;
 import java.util.List;
@@ -22,6 +23,11 @@ public interface ChangeComputation {
      * @throws RefusedChange if the change is refused
      */
     Optional<Command> compute();
+
+    /** Whether the refusal is owed to a condition that {@link #compute} has added, and so calls for another attempt. */
+    default boolean isOvertakenBy(Outcome refusal) {
+        return false;
+    }
 
     /** The entries that stay in memory while the change waits. */
     List<ConfigChange> retained();

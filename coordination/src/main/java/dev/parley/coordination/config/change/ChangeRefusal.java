@@ -10,8 +10,6 @@ import dev.parley.store.data.Key;
 import dev.parley.store.data.Shortage;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.rollout.RolloutPlan;
-import dev.parley.store.view.ConfigProposal;
-import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.Rollout;
 import java.util.List;
 import java.util.Optional;
@@ -68,13 +66,7 @@ public sealed interface ChangeRefusal {
     record NotCommitted(Command command, ConfigProposer.Proposed proposed) implements ChangeRefusal {
         /** What the state machine decided, if anything. */
         public Optional<Outcome> outcome() {
-            return switch (proposed.agreement()) {
-                case ConfigProposer.Agreement.NotProposed(Replica.Result result) ->
-                    new Submitted(command, result).first().map(Replica.Result.Decided::outcome);
-                case ConfigProposer.Agreement.NotCommitted(ConfigProposal ended)
-                when ended.verdict() instanceof Verdict.Refused(Outcome why) -> Optional.of(why);
-                default -> Optional.empty();
-            };
+            return proposed.refusal();
         }
     }
 

@@ -14,8 +14,6 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica.Result;
-import dev.parley.store.view.ConfigProposal;
-import dev.parley.store.view.ConfigProposals;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -70,16 +68,7 @@ public final class ComputedRelease implements ChangeComputation {
                 : ConfigChanges.requireCommitted(attempts.context(), keep, proposed);
         return new Ending.Released(
                 changes.awaitApplied(attempts, agreed, appliedBy),
-                agreed.replayed() ? proposedBefore(agreed.committed().proposal()) : check.checked());
-    }
-
-    /** An ended proposal keeps only its paths. */
-    private List<ConfigChange> proposedBefore(ConfigProposal ended) {
-        try (StateSnapshot read = attempts.read()) {
-            return ConfigProposals.asProposed(read.view(), ended.id())
-                    .orElse(ended)
-                    .changes();
-        }
+                agreed.replayed() ? attempts.proposedBefore(agreed.committed().proposal()) : check.checked());
     }
 
     @Override

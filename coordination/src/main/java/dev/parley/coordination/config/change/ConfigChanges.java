@@ -1,9 +1,12 @@
 package dev.parley.coordination.config.change;
 
+import com.google.common.collect.Sets;
 import dev.parley.coordination.config.ConfigChecker.Fault;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.Agreement;
 import dev.parley.coordination.config.HealthQueries;
+import dev.parley.coordination.config.edit.EffectCheck.Occasion;
+import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.coordination.config.queue.ChangeQueue;
 import dev.parley.coordination.config.queue.ChangedPaths;
 import dev.parley.coordination.config.read.StateSnapshot;
@@ -12,6 +15,7 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.Outcome;
 import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.data.LayerPath;
@@ -21,9 +25,12 @@ import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.CommandNeeds;
+import dev.parley.store.view.ConfigProposal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Commits releases, and holds what their checks need of this node.
@@ -50,14 +57,35 @@ public record ConfigChanges(
         ConfigProposer.Proposed proposed =
                 attempts.run(new GivenRelease(attempts, check, release)).orElseThrow();
         Agreed agreed = awaitApplied(attempts, check.requireCommitted(release, proposed), change.appliedBy());
-        return new Released(agreed, ResultWarnings.of(context, release).afterCommit(agreed.revision()));
+        if (!agreed.replayed()) {
+            return new Released(agreed, check.checked(), check.warnings());
+        }
+        ConfigProposal proposal = agreed.committed().proposal();
+        List<ConfigChange> committed =
+                proposal.paths().equals(release.paths()) ? release.changes() : attempts.proposedBefore(proposal);
+        return new Released(
+                agreed,
+                committed,
+                new ResultWarnings(context, committed, release.source()).afterCommit(agreed.revision()));
     }
 
     private record GivenRelease(ChangeAttempts attempts, ReleaseCheck check, Release release)
             implements ChangeComputation {
         @Override
         public ChangeFootprint footprint(MapView view) {
-            return ChangeFootprint.ofValues(view, release.changes());
+            ChangeFootprint values = ChangeFootprint.ofValues(view, release.changes());
+            // Edits of one list would overtake each other, so those of a layer take turns.
+            Set<String> lists = Inspection.layersWithElements(release).stream()
+                    .map(layer -> Integer.toHexString(layer.hashCode()))
+                    .collect(Collectors.toSet());
+            return lists.isEmpty()
+                    ? values
+                    : new ChangeFootprint(Sets.union(values.reads(), lists), Sets.union(values.invalidates(), lists));
+        }
+
+        @Override
+        public boolean isOvertakenBy(Outcome refusal) {
+            return Inspection.isOutdatedBy(refusal, release);
         }
 
         @Override
@@ -91,20 +119,29 @@ public record ConfigChanges(
     }
 
     /**
-     * Checks the permissions, the doubts and the individual values of a change that is submitted for review.
+     * A change that may be submitted for review.
      *
-     * @return the revision at which the change was checked against unsealing; 0 if it writes to no layer
+     * @param request as the node has completed it
+     * @param checkedRevision at which the change was checked against unsealing; 0 if it writes to no layer
      */
-    public long validate(ChangeContext context, Release release) {
+    public record Validated(ConfigProposer.Request request, long checkedRevision, List<PlanWarning> warnings) {}
+
+    /** Checks the permissions, the doubts and the individual values of a change that is submitted for review. */
+    public Validated validate(ChangeContext context, Release release) {
         requireRights(context, Verb.WRITE, release.request());
-        long checkedRevision;
+        Validated validated;
         try (StateSnapshot read = context.readNewest()) {
-            Doubts.checkUnlessRepeated(context, read, release, censuses.keys());
-            checkedRevision = UnsealGuard.concerns(release.changes()) ? read.revision() : 0;
+            Inspection inspection = Inspection.of(this, context, read, release, Occasion.WRITE);
+            Doubts.checkUnlessRepeated(context, read, inspection, censuses.keys());
+            ConfigProposer.Request request = inspection.release().request();
+            validated = new Validated(
+                    request,
+                    UnsealGuard.concerns(request.changes()) ? read.revision() : 0,
+                    inspection.checked().warnings());
         }
-        requireValid(context, release.request());
-        requireSchemaRights(context, release.request());
-        return checkedRevision;
+        requireValid(context, validated.request());
+        requireSchemaRights(context, validated.request());
+        return validated;
     }
 
     static void requireSchemaRights(ChangeContext context, ConfigProposer.Request change) {

@@ -34,6 +34,18 @@ public enum Doubt {
     /** Readers would miss the values of a profile that Spring activates through a group. */
     PROFILE_GROUP(CheckedBy.COMMAND),
 
+    /** A single element would replace a whole list, or leave a gap in it. */
+    LIST_ELEMENT(CheckedBy.NODE),
+
+    /** A value only spells the type of the value that it replaces. */
+    SPELLED_TYPE(CheckedBy.NODE),
+
+    /** A path looks as if it were meant for a service, but misses it. */
+    STRAY_PATH(CheckedBy.NODE),
+
+    /** Another spelling of a changed name would keep its value. Allowing this keeps the node from writing other spellings. */
+    OTHER_SPELLING(CheckedBy.NODE),
+
     /** A password would enter the history as plain text. */
     PLAIN_PASSWORD(CheckedBy.NODE),
 

@@ -1,5 +1,6 @@
 package dev.parley.coordination.config.change;
 
+import dev.parley.coordination.config.edit.Slip;
 import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
@@ -13,7 +14,8 @@ import org.slf4j.LoggerFactory;
  * {@link #check}, after its permissions and before its schemas.
  *
  * <p>A write is checked on the snapshot whose revision its command names, and again if it is overtaken. The result stays true until the
- * commit only as far as {@code CommitGuard} watches what the check has read, see {@link ChangeFootprint}.
+ * commit only as far as {@code CommitGuard} watches what the check has read, see {@link ChangeFootprint}, or as far as
+ * {@link Inspection#guardedRequest} makes it a condition of the proposal.
  */
 public final class Doubts {
     private static final Logger LOG = LoggerFactory.getLogger(Doubts.class);
@@ -21,9 +23,25 @@ public final class Doubts {
     private Doubts() {}
 
     /** @throws RefusedChange for the first doubt that the context does not allow */
-    static void check(ChangeContext context, StateSnapshot read, Release release, SealingKeys keys) {
+    static void check(ChangeContext context, StateSnapshot read, Inspection inspection, SealingKeys keys) {
+        Release release = inspection.release();
         unlessAllowed(context, Doubt.WOULD_UNSEAL, () -> UnsealGuard.check(read, release.changes()));
+        for (Slip slip : inspection.slips()) {
+            Doubt doubt = doubtAbout(slip);
+            if (!context.allowed().contains(doubt)) {
+                throw new RefusedChange(new ChangeRefusal.Doubtful(doubt, slip.path(), slip.detail(), slip.meant()));
+            }
+        }
         unlessAllowed(context, Doubt.PLAIN_PASSWORD, () -> PasswordGuard.check(context, read, release, keys));
+    }
+
+    private static Doubt doubtAbout(Slip slip) {
+        return switch (slip.kind()) {
+            case LIST_ELEMENT -> Doubt.LIST_ELEMENT;
+            case SPELLED_TYPE -> Doubt.SPELLED_TYPE;
+            case STRAY_PATH, NEW_LAYER -> Doubt.STRAY_PATH;
+            case OTHER_SPELLING -> Doubt.OTHER_SPELLING;
+        };
     }
 
     /**
@@ -47,9 +65,10 @@ public final class Doubts {
     }
 
     /** As {@link #check}, for a request that makes no attempts. If it is repeated, it gets its first response even if it is doubtful by now. */
-    static void checkUnlessRepeated(ChangeContext context, StateSnapshot read, Release release, SealingKeys keys) {
+    static void checkUnlessRepeated(
+            ChangeContext context, StateSnapshot read, Inspection inspection, SealingKeys keys) {
         if (!context.isRepeated(read)) {
-            check(context, read, release, keys);
+            check(context, read, inspection, keys);
         }
     }
 

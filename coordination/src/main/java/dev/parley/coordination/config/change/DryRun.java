@@ -6,6 +6,7 @@ import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.store.access.Verb;
 import dev.parley.store.canary.TargetMarks;
 import dev.parley.store.canary.TargetRules;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -27,9 +28,16 @@ public record DryRun(ConfigChanges changes, ChangeContext context) {
         VALUES
     }
 
-    /** What a valid change would do, as far as the {@link Detail} asks for it. Only a change that needs a census has targets. */
+    /**
+     * What a valid change would do, as far as the {@link Detail} asks for it. Only a change that needs a census has targets.
+     *
+     * @param changes as the node would complete them
+     */
     public record Assessment(
-            Optional<TargetList> targets, Optional<ChangeEffect> effect, Optional<ChangeObstacles> obstacles) {}
+            List<ConfigChange> changes,
+            Optional<TargetList> targets,
+            Optional<ChangeEffect> effect,
+            Optional<ChangeObstacles> obstacles) {}
 
     public record Preview(long revision, Assessment assessment, ResultWarnings.Checked checked) {}
 
@@ -37,10 +45,7 @@ public record DryRun(ConfigChanges changes, ChangeContext context) {
         changes.requireHealthy(context, release.request());
         ConfigChanges.requireRights(context, Verb.READ, release.request());
         try (StateSnapshot read = context.readNewest()) {
-            return new Preview(
-                    read.revision(),
-                    assessPermitted(read, release, detail, Set.of()),
-                    ResultWarnings.of(context, release).preview(read, Occasion.DRY_RUN));
+            return previewPermitted(read, release, detail, Occasion.DRY_RUN, Set.of());
         }
     }
 
@@ -48,14 +53,20 @@ public record DryRun(ConfigChanges changes, ChangeContext context) {
      * @param aborted the roll-outs that will be aborted before the change is made
      * @throws RefusedChange if the requester may not read the paths, or if the change is doubtful or invalid
      */
-    public Assessment assess(StateSnapshot read, Release release, Detail detail, Set<Long> aborted) {
+    public Preview plan(StateSnapshot read, Release release, Detail detail, Set<Long> aborted) {
         ConfigChanges.requireRights(context, Verb.READ, release.request());
-        return assessPermitted(read, release, detail, aborted);
+        return previewPermitted(read, release, detail, Occasion.PLAN, aborted);
     }
 
-    private Assessment assessPermitted(StateSnapshot read, Release release, Detail detail, Set<Long> aborted) {
+    private Preview previewPermitted(
+            StateSnapshot read, Release release, Detail detail, Occasion occasion, Set<Long> aborted) {
+        Inspection inspection = Inspection.of(changes, context, read, release, occasion);
+        Doubts.checkUnlessRepeated(context, read, inspection, changes.censuses().keys());
+        return new Preview(read.revision(), assess(read, inspection.release(), detail, aborted), inspection.checked());
+    }
+
+    private Assessment assess(StateSnapshot read, Release release, Detail detail, Set<Long> aborted) {
         ConfigProposer.Request change = release.request();
-        Doubts.checkUnlessRepeated(context, read, release, changes.censuses().keys());
         ProposedLayers layers = requireValid(read, change, aborted);
         Optional<Census> census = detail != Detail.VALIDITY || change.plan().isPresent()
                 ? changes.censuses().take(context, read, change)
@@ -63,9 +74,10 @@ public record DryRun(ConfigChanges changes, ChangeContext context) {
         TargetList.requireKnown(context, census, release.untried());
         Optional<TargetList> targets = census.map(taken -> targets(read, release, taken));
         if (detail == Detail.VALIDITY) {
-            return new Assessment(targets, Optional.empty(), Optional.empty());
+            return new Assessment(change.changes(), targets, Optional.empty(), Optional.empty());
         }
         return new Assessment(
+                change.changes(),
                 targets,
                 Optional.of(ChangeEffect.of(
                         layers, read, change.changes(), changes.censuses().directory(), detail == Detail.VALUES)),

@@ -2,6 +2,7 @@ package dev.parley.coordination.config.change;
 
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.edit.ChangeSource;
+import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Key;
 import java.util.List;
@@ -23,5 +24,19 @@ public record Release(ConfigProposer.Request request, ChangeSource source, List<
 
     public List<Key> paths() {
         return request.paths();
+    }
+
+    Release with(List<ConfigChange> changes, Precondition precondition) {
+        var changed = new ConfigProposer.Request(
+                changes,
+                request.quorum(),
+                request.appliedBy(),
+                precondition,
+                request.comment(),
+                request.timeout(),
+                request.plan(),
+                request.unchanged(),
+                request.restores());
+        return new Release(changed, source, untried);
     }
 }

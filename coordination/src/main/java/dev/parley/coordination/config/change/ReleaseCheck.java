@@ -2,6 +2,8 @@ package dev.parley.coordination.config.change;
 
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.ConfigProposer.Agreement;
+import dev.parley.coordination.config.edit.EffectCheck.Occasion;
+import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.ConfigCommand;
@@ -17,6 +19,7 @@ final class ReleaseCheck {
     private final ChangeContext context;
     private final long deadline;
     private List<ConfigChange> checked = List.of();
+    private List<PlanWarning> warnings = List.of();
     private OptionalLong checkedAt = OptionalLong.empty();
     private Optional<Census> census = Optional.empty();
 
@@ -28,8 +31,10 @@ final class ReleaseCheck {
 
     /** @throws RefusedChange if the change is doubtful or invalid */
     Command command(StateSnapshot read, Release release) {
-        ConfigProposer.Request change = release.request();
-        Doubts.check(context, read, release, changes.censuses().keys());
+        Inspection inspection = Inspection.of(changes, context, read, release, Occasion.WRITE);
+        Doubts.check(context, read, inspection, changes.censuses().keys());
+        ConfigProposer.Request change = inspection.guardedRequest(context, read);
+        warnings = inspection.checked().warnings();
         changes.requireValid(context, change);
         ConfigChanges.requireSchemaRights(context, change);
         census = changes.censuses().take(context, read, change);
@@ -61,6 +66,11 @@ final class ReleaseCheck {
     /** The changes that last passed the check. */
     List<ConfigChange> checked() {
         return checked;
+    }
+
+    /** The warnings of the changes that were last checked. */
+    List<PlanWarning> warnings() {
+        return warnings;
     }
 
     /** As {@link ConfigChanges#requireCommitted}, but a refusal also says what the requester can do about protections. */

@@ -94,6 +94,10 @@ public record ReleaseTerms(
         if (changes.size() > 1 && !precondition.equals(Precondition.NONE)) {
             throw new RefusedChange(new ChangeRefusal.AmbiguousCondition(precondition));
         }
+        requireWithinLimits(changes);
+    }
+
+    static void requireWithinLimits(List<ConfigChange> changes) {
         long valueBytes = changes.stream()
                 .mapToLong(change -> change.json().map(Bytes::size).orElse(0))
                 .sum();

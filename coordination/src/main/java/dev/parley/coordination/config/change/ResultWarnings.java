@@ -1,6 +1,7 @@
 package dev.parley.coordination.config.change;
 
 import dev.parley.coordination.config.edit.ChangeSource;
+import dev.parley.coordination.config.edit.Completion;
 import dev.parley.coordination.config.edit.EffectCheck;
 import dev.parley.coordination.config.edit.EffectCheck.Occasion;
 import dev.parley.coordination.config.edit.PlanWarning;
@@ -11,11 +12,14 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.view.ClusterState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** Runs the {@link EffectCheck} for a request, on the layers that the requester may read. */
 public record ResultWarnings(ChangeContext context, List<ConfigChange> changes, ChangeSource source) {
@@ -26,38 +30,51 @@ public record ResultWarnings(ChangeContext context, List<ConfigChange> changes, 
      */
     public record Checked(List<PlanWarning> warnings, List<String> prefixes, Optional<ReadableLayers.Gap> gap) {}
 
+    record Examined(EffectCheck.Result result, Checked checked) {}
+
     public static ResultWarnings of(ChangeContext context, Release release) {
         return new ResultWarnings(context, release.changes(), release.source());
     }
 
     /** @param read the configuration without the changes */
-    public Checked preview(StateSnapshot read, Occasion occasion) {
+    Examined examine(StateSnapshot read, Occasion occasion) {
         ReadableLayers layers = readable(read);
-        List<PlanWarning> warnings = check(layers, occasion);
-        return new Checked(warnings, layers.consulted(), layers.gap());
+        EffectCheck.Result result = new EffectCheck(layers, changes, source, occasion, withHeap(layers)).run();
+        // Only a preview shows the prefixes, and finding them tests a permission for each.
+        List<String> prefixes = occasion == Occasion.WRITE ? List.of() : layers.consulted();
+        return new Examined(result, new Checked(result.warnings(), prefixes, layers.gap()));
+    }
+
+    /** @param read the configuration without the changes */
+    public Checked preview(StateSnapshot read, Occasion occasion) {
+        return examine(read, occasion).checked();
     }
 
     /** As {@link #preview}, for a requester who may not read the changed entries, and who learns only what the write would tell. */
     public Checked previewBlindly(StateSnapshot read) {
         return new Checked(
-                check(readable(read), Occasion.WRITE), List.of(), Optional.of(ReadableLayers.Gap.PERMISSION));
+                preview(read, Occasion.WRITE).warnings(), List.of(), Optional.of(ReadableLayers.Gap.PERMISSION));
     }
 
-    /** The warnings of a write that has been committed at a revision. A repeated request gets the same ones until a compaction. */
-    public List<PlanWarning> afterCommit(long revision) {
+    /** The warnings that a repeated request got when it was committed at a revision, until a compaction. */
+    List<PlanWarning> afterCommit(long revision) {
         long before = revision - 1;
         try (StateSnapshot read = context.readLocal(before, Duration.ZERO)) {
             return before > read.revision() || before < ClusterState.compactionRevision(read.view())
                     ? List.of()
-                    : check(readable(read.at(before)), Occasion.WRITE);
+                    : preview(read.at(before), Occasion.WRITE).warnings();
         } catch (RuntimeException unreadable) {
             // The change is in force, so its response must not become a refusal.
             return List.of();
         }
     }
 
-    private List<PlanWarning> check(ReadableLayers layers, Occasion occasion) {
-        return new EffectCheck(layers, changes, source, occasion, this::withHeap).warnings();
+    /** A requester who may only read previews the change as a writer would make it. */
+    Completion complete(StateSnapshot read, boolean withSpellings) {
+        Predicate<Key> mayWrite = path -> context.may(Need.of(Verb.WRITE, AccessKind.CONFIG, path));
+        boolean writes = changes.stream().map(ConfigChange::path).allMatch(mayWrite);
+        ReadableLayers layers = readable(read);
+        return Completion.of(layers, changes, withSpellings, writes ? mayWrite : path -> true, withHeap(layers));
     }
 
     private ReadableLayers readable(StateSnapshot read) {
@@ -66,13 +83,21 @@ public record ResultWarnings(ChangeContext context, List<ConfigChange> changes, 
                 range -> context.may(Need.of(Verb.READ, AccessKind.CONFIG, range)));
     }
 
-    private void withHeap(List<ConfigLayer> layers, Runnable merge) {
-        long heap = ProposedLayers.heapToMerge(layers);
-        context.reserve(heap);
-        try {
-            merge.run();
-        } finally {
-            context.release(heap);
-        }
+    /** A merge for which the node lacks the memory is left out. */
+    private BiConsumer<List<ConfigLayer>, Runnable> withHeap(ReadableLayers stored) {
+        return (layers, merge) -> {
+            long heap = ProposedLayers.heapToMerge(layers);
+            try {
+                context.reserve(heap);
+            } catch (RefusedChange noMemory) {
+                stored.note(ReadableLayers.Gap.LIMIT);
+                return;
+            }
+            try {
+                merge.run();
+            } finally {
+                context.release(heap);
+            }
+        };
     }
 }

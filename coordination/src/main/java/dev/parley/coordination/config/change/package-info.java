@@ -9,8 +9,9 @@
  * <p><b>A rule refuses</b> by throwing {@code RefusedChange}, which {@code ConfigService} turns into a {@code ChangeResult}. A refusal that
  * the caller can override is a {@code Doubt}, and its check belongs in {@code Doubts}.
  *
- * <p><b>The warnings of a change</b> come from {@code EffectCheck}, whichever request makes or previews the change.
- * {@code ResultWarnings} runs that check on the state before the change, as far as the caller may read it.
+ * <p><b>The slips and the warnings of a change</b> come from {@code EffectCheck}, whichever request makes or previews the change.
+ * {@code Inspection} runs that check on the state before the change, as far as the caller may read it, and completes a release that names
+ * an element of a list or one of several spellings.
  *
  * <p><b>The schema of a whole service</b> is checked by {@code ApplicationCheck} on the node that proposes a change.
  * {@code ApplicationSchemas} makes every node refuse the proposal if a checked layer changes before the commit.

@@ -1,5 +1,7 @@
 package dev.parley.coordination.config.edit;
 
+import java.util.Locale;
+
 /** Where a change comes from, which decides what its entries name. */
 public enum ChangeSource {
     /** The author has named single entries. */
@@ -9,5 +11,9 @@ public enum ChangeSource {
     FILES,
 
     /** The change restores or moves stored entries, so its whole effect is intended. */
-    STORED
+    STORED;
+
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

@@ -5,10 +5,13 @@ import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.coordination.config.layer.Property;
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.coordination.config.layer.Scalar;
+import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.LayerPath;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,12 +24,12 @@ import java.util.stream.Stream;
  */
 final class DroppedValues {
     private final ChangeSource source;
-    private final Findings fromLists = new Findings();
-    private final Findings uncovered = new Findings();
+    private final Slips slips;
     private final Findings fromTrees = new Findings();
 
-    DroppedValues(ChangeSource source) {
+    DroppedValues(ChangeSource source, Slips slips) {
         this.source = source;
+        this.slips = slips;
     }
 
     /** @param layers the changed ones among the layers of the service */
@@ -43,15 +46,15 @@ final class DroppedValues {
                 elementsByList(after.properties().stream().map(Property::name));
         // Without single elements, a value can only give way to another value of its name, or go with its entry.
         if (!remaining.isEmpty()) {
+            Map<String, Property> writers = new HashMap<>();
+            layers.forEach(layer -> layer.written().forEach(value -> writers.putIfAbsent(value.name(), value)));
             var named = new Named(
-                    relaxed(entries.stream()), removedBy(layers), elementsByList(written.stream()), remaining);
+                    relaxed(entries.stream()), removedBy(layers), elementsByList(written.stream()), writers, remaining);
             List<Scalar> former = before.scalars();
             List<Scalar> present = after.scalars();
             checkLists(former, present, named);
-            if (source == ChangeSource.ENTRIES && named.removed().isEmpty()) {
-                checkUncovered(former, present, layers);
-            }
             checkLists(before.relaxedScalars(), after.relaxedScalars(), named);
+            checkGaps(former, present, layers);
         }
         if (source == ChangeSource.ENTRIES) {
             checkTree(before, after, relaxed(Stream.concat(entries.stream(), written.stream())));
@@ -62,12 +65,14 @@ final class DroppedValues {
      * @param entries the names of the written entries
      * @param removed the values that the changed entries no longer define, as {@link #placeOf} writes them
      * @param written the elements that the change writes, by their list
+     * @param writers what the change writes, by name
      * @param remaining the elements that the service gets after the change, by their list
      */
     private record Named(
             NameSet entries,
             Set<String> removed,
             Map<String, List<String>> written,
+            Map<String, Property> writers,
             Map<String, List<String>> remaining) {}
 
     private void checkLists(List<Scalar> before, List<Scalar> after, Named named) {
@@ -78,33 +83,109 @@ final class DroppedValues {
                 .collect(Collectors.groupingBy(value -> listOf(value.name()), TreeMap::new, Collectors.toList()));
         lostByList.forEach((list, lost) -> {
             List<String> remaining = named.remaining().get(list);
-            if (remaining == null || (source == ChangeSource.FILES && !PropertyNames.areMapKeys(remaining))) {
+            List<String> written = named.written().get(list);
+            if (remaining == null
+                    || written == null
+                    || (source == ChangeSource.FILES && !PropertyNames.areMapKeys(remaining))) {
                 return;
             }
             // Several elements that run from 0 are the new list, so they name the rest of the old one. They do not
             // name the other members of those elements.
-            List<String> written = named.written().getOrDefault(list, List.of());
             Set<String> indexes = written.stream().map(DroppedValues::indexOf).collect(Collectors.toSet());
             boolean endsList = indexes.size() > 1 && !PropertyNames.areMapKeys(written);
             for (Scalar value : lost) {
                 String name = PropertyNames.relaxed(value.name());
                 if (!(endsList && !indexes.contains(indexOf(value.name())))
                         && !named.entries().covers(name, list.length() + 1)) {
-                    fromLists.add(layerOf(value.path()) + value.name(), "");
+                    String element = written.getFirst();
+                    String layer = Objects.requireNonNull(named.writers().get(element))
+                            .source()
+                            .layer();
+                    slips.addElement(
+                            layer,
+                            element,
+                            "The element " + layer + element + " would replace the whole list " + layerOf(value.path())
+                                    + PropertyNames.withoutIndex(value.name()) + ", whose other values would be lost.",
+                            "Set the whole list at");
+                    return;
                 }
             }
         });
     }
 
-    /** A gap in the indexes turns a list into a map, which inherits the elements that the list has hidden. */
-    private void checkUncovered(List<Scalar> before, List<Scalar> after, List<ChangedLayer> layers) {
-        Set<String> known = before.stream().map(Scalar::name).collect(Collectors.toSet());
-        Set<String> changed = layers.stream()
-                .flatMap(layer -> layer.changed().stream().map(layer.prefix()::concat))
-                .collect(Collectors.toSet());
-        after.stream()
-                .filter(value -> !known.contains(value.name()) && !changed.contains(value.path()))
-                .forEach(value -> uncovered.add(layerOf(value.path()) + value.name(), ""));
+    /** A gap in the indexes turns a list into a map, which Spring cannot bind, and which inherits the elements that the list has hidden. */
+    private void checkGaps(List<Scalar> before, List<Scalar> after, List<ChangedLayer> layers) {
+        var former = new ListIndexes(before.stream().map(Scalar::name));
+        var present = new ListIndexes(after.stream().map(Scalar::name));
+        for (ChangedLayer layer : layers) {
+            Stream.concat(
+                            layer.changed().stream().map(PropertyNames::of).sorted(),
+                            layer.written().stream().map(Property::name))
+                    .filter(name -> ListIndexes.listsAround(name)
+                            .anyMatch(list -> former.isComplete(list) && present.hasGap(list)))
+                    .forEach(name -> slips.addElement(
+                            layer.prefix(),
+                            name,
+                            "The change of " + layer.prefix() + name + " would leave a gap in its list.",
+                            "Number the elements from 0 without a gap, or set the whole list at"));
+        }
+    }
+
+    /** @param result what the service whose strongest layer this is gets after the change */
+    void checkInheritedElements(ChangedLayer layer, MergedConfig result) {
+        List<String> deleted = layer.absentElements();
+        if (deleted.isEmpty()) {
+            return;
+        }
+        List<String> inherited = result.scalars().stream()
+                .filter(value -> !value.path().startsWith(layer.prefix()))
+                .map(Scalar::name)
+                .toList();
+        var names = new NameSet(inherited.stream());
+        var indexes = new ListIndexes(inherited.stream());
+        deleted.stream()
+                .filter(name -> names.overlaps(name) && indexes.isComplete(PropertyNames.withoutIndex(name)))
+                .forEach(name -> slips.addElement(
+                        layer.prefix(),
+                        name,
+                        "The service would keep " + name + ", because " + layer.prefix() + " inherits that list.",
+                        "Set the whole list, without that element, at"));
+    }
+
+    /**
+     * Refuses the single elements whose effect could not be checked, because they are as likely to wipe a list as to be meant.
+     *
+     * @param own the names that the layer defines; empty if it could not be read
+     */
+    void checkUnseenElements(String prefix, List<ConfigChange> changes, Optional<NameSet> own, ReadableLayers.Gap why) {
+        Stream<String> names = changes.stream()
+                .filter(change -> change.json().isPresent() || own.isEmpty())
+                .map(change -> PropertyNames.of(change.path().toString().substring(prefix.length())));
+        for (List<String> elements : new TreeMap<>(elementsByList(names)).values()) {
+            String name = elements.getFirst();
+            boolean isWholeList = !PropertyNames.areMapKeys(elements)
+                    && (source == ChangeSource.FILES
+                            || elements.stream()
+                                            .map(DroppedValues::indexOf)
+                                            .distinct()
+                                            .count()
+                                    > 1);
+            // A large number, such as a status code or a port, is the key of a map.
+            boolean isMapKey = indexOf(name).length() > 2;
+            boolean joinsOthers = own.filter(defined -> defined.hasElementsOf(PropertyNames.withoutIndex(name)))
+                    .isPresent();
+            if (!isWholeList && !isMapKey && !joinsOthers) {
+                slips.addElement(
+                        prefix,
+                        name,
+                        "The single element " + prefix + name
+                                + " may break a list, and the node cannot check that because "
+                                + (why == ReadableLayers.Gap.PERMISSION
+                                        ? "you may not read all layers concerned."
+                                        : "the layers concerned exceed its limits."),
+                        "Set the whole list at");
+            }
+        }
     }
 
     /** A file that gives a key members names that key, whereas the path of an entry only passes through it. */
@@ -162,20 +243,10 @@ final class DroppedValues {
         return LayerPath.split(path).orElseThrow().layer();
     }
 
-    Stream<PlanWarning> warnings() {
-        return Stream.of(
-                        warning(
-                                fromLists,
-                                "takes away %s, because single elements replace a whole list; set the whole list instead"),
-                        warning(uncovered, "brings back %s, because indexes with a gap merge like the keys of a map"),
-                        warning(
-                                fromTrees,
-                                "takes away %s in JSON and YAML trees, because a key cannot be both a value and a section"))
-                .flatMap(Optional::stream);
-    }
-
-    private static Optional<PlanWarning> warning(Findings findings, String predicate) {
-        return findings.warning(
-                PlanWarning.Type.DROPS_VALUES, list -> "the change also " + predicate.replace("%s", list));
+    Optional<PlanWarning> warning() {
+        return fromTrees.warning(
+                PlanWarning.Type.DROPS_VALUES,
+                list -> "the change also takes away " + list
+                        + " in JSON and YAML trees, because a key cannot be both a value and a section");
     }
 }

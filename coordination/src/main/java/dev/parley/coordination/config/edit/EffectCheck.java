@@ -1,13 +1,12 @@
 package dev.parley.coordination.config.edit;
 
-import com.google.common.collect.Sets;
 import dev.parley.coordination.config.edit.ReadableLayers.Gap;
 import dev.parley.coordination.config.edit.ReadableLayers.Listing;
 import dev.parley.coordination.config.layer.ApplicationSchema;
 import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.Declarations;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.MergedConfig;
-import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.coordination.config.layer.RelatedEntries;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
@@ -19,19 +18,21 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Derives the warnings of a change from its effect, for every way to write. One instance checks one change.
+ * Derives the slips and the warnings of a change from its effect, for every way to write. One instance checks one change.
  *
  * <p>The check compares what services get before and after the change, but merges only the entries whose names overlap with the changed
  * ones. Most changes give existing names new values of the same types. Such a change overrides nothing new, so the check reads only the
@@ -41,13 +42,20 @@ import org.slf4j.LoggerFactory;
 public final class EffectCheck {
     /** Why the warnings are wanted. */
     public enum Occasion {
-        /** The change has been made, and its response is waiting. */
+        /** The change is being made, and its author is waiting. */
         WRITE,
         DRY_RUN,
 
         /** A plan also names the intended losses that a user may want to confirm. */
         PLAN
     }
+
+    /**
+     * @param leavesSpellings whether another spelling of a changed name keeps its value
+     * @param dependencies the prefixes below which another change could give this one a slip
+     */
+    public record Result(
+            List<Slip> slips, List<PlanWarning> warnings, boolean leavesSpellings, List<String> dependencies) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(EffectCheck.class);
 
@@ -70,6 +78,9 @@ public final class EffectCheck {
     /** A changed entry is merged before and after the change, and with several other layers. */
     private static final int MERGES_PER_CHANGE = 16;
 
+    /** Each new layer is compared with all existing ones. */
+    private static final int NEW_LAYERS_MAX = 100;
+
     private static final Pattern FLAG = Pattern.compile("\"(true|false|yes|no|on|off)\"", Pattern.CASE_INSENSITIVE);
 
     private final ReadableLayers stored;
@@ -84,9 +95,11 @@ public final class EffectCheck {
     private final Set<List<String>> compared = new HashSet<>();
     private final ResultChecks checks;
     private final DroppedValues dropped;
-    private final TypeChanges types = new TypeChanges();
+    private final TypeChanges types;
+    private final Slips slips = new Slips();
+    private final Set<String> dependencies = new TreeSet<>();
     private final MissedServices missed;
-    private final List<PlanWarning> misspellings = new ArrayList<>();
+    private final Findings newServices = new Findings();
     private int layersMax;
     private long mergedBytesLeft;
 
@@ -110,8 +123,9 @@ public final class EffectCheck {
                 .flatMap(change -> LayerPath.of(change.path()).stream())
                 .map(path -> NameSet.settingOf(path.entry())));
         checks = new ResultChecks(changes);
-        dropped = new DroppedValues(source);
-        missed = new MissedServices(stored, source);
+        dropped = new DroppedValues(source, slips);
+        types = new TypeChanges(source, slips);
+        missed = new MissedServices(stored, source, slips);
         layersMax = occasion == Occasion.WRITE ? LAYERS_PER_WRITE : LAYERS_PER_PREVIEW;
         mergedBytesLeft = occasion == Occasion.WRITE ? MERGED_BYTES_PER_WRITE : MERGED_BYTES_PER_PREVIEW;
         for (ConfigChange change : changes) {
@@ -122,36 +136,58 @@ public final class EffectCheck {
     }
 
     /** Never throws. What the check could not examine becomes a {@linkplain ReadableLayers#gap gap}. */
-    public List<PlanWarning> warnings() {
+    public Result run() {
         stored.allow(layersMax + READS_PER_CHANGED_LAYER * byLayer.size());
         attempt(() -> byLayer.forEach(this::checkLayer));
         if (source != ChangeSource.STORED) {
             attempt(() -> changed.values().forEach(this::compareOwnService));
+            attempt(() -> checkUnseenElements(layer -> true));
             attempt(() -> changed.values().forEach(this::compareOtherReaders));
+            // Of the layers that other services read, only a shared environment can hide their lists.
+            attempt(() ->
+                    checkUnseenElements(layer -> LayerNames.applicationOf(layer).equals(LayerNames.SHARED)
+                            && !LayerNames.profileOf(layer).equals(LayerNames.BASE)));
             stored.allow(LAYERS_PER_WRITE);
             attempt(() -> changes.forEach(missed::check));
         }
         if (source != ChangeSource.STORED || occasion == Occasion.PLAN) {
             attempt(this::checkNewNames);
         }
-        return Stream.of(
-                        dropped.warnings(),
+        List<PlanWarning> warnings = Stream.of(
+                        dropped.warning().stream(),
                         types.warning().stream(),
-                        missed.warnings(),
+                        missed.warning().stream(),
                         checks.warnings().stream(),
-                        misspellings.stream())
-                .flatMap(warnings -> warnings)
+                        newServices
+                                .warning(
+                                        PlanWarning.Type.UNKNOWN_PATH,
+                                        list -> "the change creates a new service: " + list)
+                                .stream())
+                .flatMap(some -> some)
                 .toList();
+        return new Result(slips.toList(), warnings, checks.leavesSpellings(), List.copyOf(dependencies));
     }
 
     private void attempt(Runnable step) {
         try {
             step.run();
-        } catch (RuntimeException failure) {
-            // A warning is only advice, so a valid change must not fail because of it.
-            LOG.debug("cannot compute the warnings of a change", failure);
+        } catch (UnrepresentableConfig tooLarge) {
+            stored.note(Gap.LIMIT);
+        } catch (RuntimeException bug) {
+            LOG.error("The check of a change's effect failed, so the change was checked only in part", bug);
             stored.note(Gap.LIMIT);
         }
+    }
+
+    private void checkUnseenElements(Predicate<String> isConcerned) {
+        stored.gap()
+                .ifPresent(why -> byLayer.forEach((prefix, ofLayer) -> {
+                    if (isConcerned.test(prefix)) {
+                        Optional<NameSet> own = Optional.ofNullable(changed.get(prefix))
+                                .map(layer -> new NameSet(layer.formerValues().keySet().stream()));
+                        dropped.checkUnseenElements(prefix, ofLayer, own, why);
+                    }
+                }));
     }
 
     private void merging(List<ConfigLayer> layers, Runnable merge) {
@@ -180,6 +216,7 @@ public final class EffectCheck {
                         var layer = ChangedLayer.of(before.only(this::isAffected), ofLayer);
                         missed.checkDeletions(layer);
                         changed.put(prefix, layer);
+                        layer.dependencies().forEach(dependencies::add);
                     }
                 }));
     }
@@ -208,11 +245,7 @@ public final class EffectCheck {
         String application = LayerNames.applicationOf(layer.prefix());
         boolean isShared = application.equals(LayerNames.SHARED);
         List<String> own = ownProfile(layer);
-        boolean changesElements =
-                Sets.symmetricDifference(
-                                layer.formerValues().keySet(), layer.newValues().keySet())
-                        .stream()
-                        .anyMatch(name -> !PropertyNames.withoutIndex(name).equals(name));
+        boolean changesElements = layer.changesElements();
         if (!own.isEmpty() && !isShared) {
             combinationsOf(application).stream()
                     .filter(profiles -> profiles.containsAll(own))
@@ -302,10 +335,17 @@ public final class EffectCheck {
             MergedConfig result = MergedConfig.of(after);
             dropped.check(MergedConfig.of(before), result, changedLayers);
             for (ChangedLayer layer : changedLayers) {
+                if (!layer.equals(changedLayers.getFirst()) && layer.changesElements()) {
+                    // The list that an element would replace may arrive in the same release.
+                    List<ConfigLayer> without = new ArrayList<>(after);
+                    without.set(prefixes.indexOf(layer.prefix()), layer.before());
+                    dropped.check(MergedConfig.of(without), result, List.of(layer));
+                }
                 var inherited = TypeChanges.inheritedBy(prefixes.indexOf(layer.prefix()), result.definitions());
                 types.checkInherited(layer, inherited, result);
                 if (layer.prefix().equals(prefixes.getLast()) && profiles.equals(ownProfile(layer))) {
                     types.checkWithin(layer, inherited);
+                    dropped.checkInheritedElements(layer, result);
                 }
             }
         });
@@ -344,6 +384,54 @@ public final class EffectCheck {
                 existing.addAll(own.prefixes());
             }
         }
-        misspellings.addAll(SimilarNames.warnings(created, List.copyOf(existing), vacated));
+        var names = new SimilarNames(existing, vacated);
+        created.stream().limit(NEW_LAYERS_MAX).forEach(layer -> checkNewLayer(layer, names));
+    }
+
+    private void checkNewLayer(String layer, SimilarNames names) {
+        String service = LayerNames.applicationOf(layer);
+        String environment = LayerNames.profileOf(layer);
+        String path =
+                Objects.requireNonNull(byLayer.get(layer)).getFirst().path().toString();
+        String entry = path.substring(layer.length());
+        names.serviceMeantBy(layer).ifPresent(other -> {
+            // Services such as carts and cards do exist side by side, so only a shared setting makes the mistake
+            // certain.
+            boolean isCertain = source == ChangeSource.ENTRIES
+                    && Stream.of(environment, LayerNames.BASE)
+                            .anyMatch(its -> stored.valueAt(LayerNames.prefix(other, its) + entry)
+                                    .isPresent());
+            if (isCertain) {
+                addNewLayer(
+                        path,
+                        "the service " + service + " beside " + other,
+                        LayerNames.prefix(other, environment) + entry);
+            } else {
+                newServices.add(service, " (did you mean " + other + "?)");
+            }
+        });
+        if (source != ChangeSource.STORED) {
+            SimilarNames.rivalsOf(layer).forEach(dependencies::add);
+            names.environmentMeantBy(layer)
+                    .ifPresent(other -> addNewLayer(
+                            path,
+                            "the environment " + environment + " beside " + other,
+                            LayerNames.prefix(service, other) + entry));
+        }
+    }
+
+    private void addNewLayer(String path, String what, String meant) {
+        LayerPath parts = LayerPath.of(path).orElseThrow();
+        boolean isDeclared = Stream.of(parts.application(), LayerNames.SHARED)
+                .anyMatch(service -> stored.valueAt(Declarations.pathOf(service, parts.profile()))
+                        .isPresent());
+        if (!isDeclared) {
+            slips.add(
+                    Slip.Kind.NEW_LAYER,
+                    path,
+                    "The path " + path + " would create " + what + ", and no instance reads it. Did you mean " + meant
+                            + "?",
+                    Optional.of(meant));
+        }
     }
 }

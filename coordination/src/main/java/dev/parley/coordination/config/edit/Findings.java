@@ -22,4 +22,8 @@ final class Findings {
     Optional<PlanWarning> warning(PlanWarning.Type type, UnaryOperator<String> sentence) {
         return PlanWarning.about(type, subjects, sentence);
     }
+
+    String list() {
+        return PlanWarning.list(subjects);
+    }
 }

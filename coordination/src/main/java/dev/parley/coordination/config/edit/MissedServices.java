@@ -1,6 +1,7 @@
 package dev.parley.coordination.config.edit;
 
 import com.google.common.base.Splitter;
+import dev.parley.coordination.config.layer.JsonEquality;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.coordination.config.layer.PropertyNames;
@@ -30,12 +31,13 @@ final class MissedServices {
     private final ReadableLayers layers;
     private final ChangeSource source;
     private final Map<String, Boolean> existing = new HashMap<>();
-    private final Findings writes = new Findings();
-    private final Findings deletions = new Findings();
+    private final Slips slips;
+    private final Findings objects = new Findings();
 
-    MissedServices(ReadableLayers layers, ChangeSource source) {
+    MissedServices(ReadableLayers layers, ChangeSource source, Slips slips) {
         this.layers = layers;
         this.source = source;
+        this.slips = slips;
     }
 
     void check(ConfigChange change) {
@@ -43,14 +45,49 @@ final class MissedServices {
         String tidy = String.join("/", SEGMENTS.omitEmptyStrings().split(path));
         if (change.json().isPresent()) {
             meantBy(path, tidy, change.json().get())
-                    .ifPresent(meant -> writes.add(quoted(path), " (did you mean " + meant + "?)"));
+                    .ifPresent(meant -> checkWrite(path, tidy, change.json().get(), meant));
         } else if (!tidy.equals(path)
                 && LayerPath.of(tidy).isPresent()
                 && layers.mayRead(path)
                 && layers.valueAt(path).isEmpty()
                 && layers.valueAt(tidy).isPresent()) {
-            deletions.add(quoted(path), " (did you mean " + tidy + "?)");
+            addDeletion(path, "Did you mean " + tidy + "?", tidy);
         }
+    }
+
+    /** @param meant may have a placeholder, or name several paths */
+    private void checkWrite(String path, String tidy, Bytes json, String meant) {
+        String service = tidy.substring(0, tidy.indexOf('/'));
+        if (!layers.mayRead(path)) {
+            layers.note(ReadableLayers.Gap.PERMISSION);
+        } else if (!isEstablished(path, service, json)) {
+            slips.add(
+                    Slip.Kind.STRAY_PATH,
+                    path,
+                    "The path " + quoted(path) + " misses the service " + service + ". Did you mean " + meant + "?",
+                    Optional.of(meant).filter(text -> !text.contains("<") && !text.contains(" or ")));
+        }
+    }
+
+    /** Programs may read odd paths as they are. Such a path was accepted before, or belongs to a folder that no service competes with. */
+    private boolean isEstablished(String path, String service, Bytes json) {
+        boolean isInLayer = LayerPath.of(path).isPresent();
+        if (layers.valueAt(path)
+                .filter(stored -> isInLayer || JsonEquality.same(stored, json))
+                .isPresent()) {
+            return true;
+        }
+        return !isInLayer
+                && layersOf(service).isEmpty()
+                && exists(path.substring(0, path.indexOf(service) + service.length() + 1));
+    }
+
+    private void addDeletion(String path, String remedy, String meant) {
+        slips.add(
+                Slip.Kind.STRAY_PATH,
+                path,
+                "Nothing is stored at " + quoted(path) + ", so the service would keep its value. " + remedy,
+                Optional.of(meant));
     }
 
     /** The quotes show a space at the end. */
@@ -69,8 +106,9 @@ final class MissedServices {
         Optional<LayerPath> meant = LayerPath.of(tidy);
         if (!tidy.equals(path) && meant.isPresent()) {
             if (stored.isPresent()) {
-                // The keys of a file are data, even if they are empty or end with a space.
+                // The keys of a file are data, even if they are empty or end with a space, and so is a URL.
                 boolean isSlip = source == ChangeSource.ENTRIES
+                        && !path.contains("://")
                         && (isEnvironment(service, meant.get().profile())
                                 || layers.valueAt(tidy).isPresent());
                 return isSlip ? Optional.of(tidy) : Optional.empty();
@@ -91,7 +129,7 @@ final class MissedServices {
                 && (stored.isPresent()
                         || rest.equals(LayerNames.BASE)
                         || !layersOf(service).isEmpty())) {
-            return Optional.of(tidy + "/<name>");
+            return stored.isPresent() ? Optional.of(tidy + "/<name>") : meantByObject(path, service, rest);
         }
         // The environment was left out, as in shop/db/pool.
         boolean isNewPlace = stored.map(parts -> layers.mayRead(parts.layer()) && !exists(parts.layer()))
@@ -99,6 +137,17 @@ final class MissedServices {
         return isNewPlace && source == ChangeSource.ENTRIES && hasBase(service)
                 ? inLayerThatHasIt(service, rest)
                 : Optional.empty();
+    }
+
+    /** An object such as {@code shop/limits} may be meant as an entry of its own, beside the layers. */
+    private Optional<String> meantByObject(String path, String service, String profile) {
+        String layer = LayerNames.prefix(service, profile);
+        if (COMMON_ENVIRONMENTS.contains(profile) || exists(LayerNames.prefix(LayerNames.SHARED, profile))) {
+            // Above the entries of a layer, the path is refused as a conflict.
+            return layer.equals(path + "/") && exists(layer) ? Optional.empty() : Optional.of(layer + "<name>");
+        }
+        objects.add(quoted(path), " (did you mean " + layer + "<name>?)");
+        return Optional.empty();
     }
 
     /** As after an unset variable in {@code shop/$ENV/pool}. */
@@ -141,11 +190,7 @@ final class MissedServices {
 
     /** Finds the deletions of paths that have no entry, although another entry of the layer defines their names. */
     void checkDeletions(ChangedLayer layer) {
-        List<String> missing = layer.changed().stream()
-                .filter(entry -> !layer.before().entries().containsKey(entry)
-                        && !layer.after().entries().containsKey(entry))
-                .sorted()
-                .toList();
+        List<String> missing = layer.absent();
         if (missing.isEmpty()) {
             return;
         }
@@ -163,22 +208,19 @@ final class MissedServices {
                     .map(Map.Entry::getValue)
                     .findFirst()
                     .or(() -> Optional.ofNullable(pathsByName.get(name)))
-                    .ifPresent(other ->
-                            deletions.add(layer.prefix() + entry, " (the entry " + other + " defines that name)"));
+                    .ifPresent(
+                            other -> addDeletion(layer.prefix() + entry, remedy(layer.prefix() + entry, other), other));
         }
     }
 
-    Stream<PlanWarning> warnings() {
-        return Stream.concat(
-                writes
-                        .warning(
-                                PlanWarning.Type.MISSES_SERVICE,
-                                list -> "the change does not reach a service at " + list)
-                        .stream(),
-                deletions
-                        .warning(
-                                PlanWarning.Type.MISSES_SERVICE,
-                                list -> "the service keeps its value, because nothing is stored at " + list)
-                        .stream());
+    private static String remedy(String path, String other) {
+        return other.startsWith(path + "/")
+                ? "To delete the entries below it, run \"parley config delete --prefix " + path + "/\"."
+                : "The entry " + other + " defines that name, so delete or change that entry.";
+    }
+
+    Optional<PlanWarning> warning() {
+        return objects.warning(
+                PlanWarning.Type.MISSES_SERVICE, list -> "the change does not reach a service at " + list);
     }
 }

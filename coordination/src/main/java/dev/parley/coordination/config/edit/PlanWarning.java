@@ -47,11 +47,12 @@ public record PlanWarning(Type type, String message) {
 
     /** One warning for all names, so that the number of warnings does not grow with the change. Empty if there are no names. */
     public static Optional<PlanWarning> about(Type type, Collection<String> names, UnaryOperator<String> sentence) {
-        if (names.isEmpty()) {
-            return Optional.empty();
-        }
+        return names.isEmpty() ? Optional.empty() : Optional.of(new PlanWarning(type, sentence.apply(list(names))));
+    }
+
+    static String list(Collection<String> names) {
         String shown = names.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining(", "));
         int more = names.size() - NAMES_SHOWN_MAX;
-        return Optional.of(new PlanWarning(type, sentence.apply(more > 0 ? shown + " and " + more + " more" : shown)));
+        return more > 0 ? shown + " and " + more + " more" : shown;
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * The only view of the stored configuration from which warnings are derived. Whatever the caller may not read looks empty, and so does
+ * The only view of the stored configuration from which warnings and slips are derived. Whatever the caller may not read looks empty, and so does
  * whatever lies beyond the limits of one check. Not thread-safe.
  */
 public final class ReadableLayers {
@@ -66,7 +66,7 @@ public final class ReadableLayers {
         bytesLeft += (long) reads * BYTES_PER_READ;
     }
 
-    void note(Gap why) {
+    public void note(Gap why) {
         if (gap.isEmpty() || why == Gap.PERMISSION) {
             gap = Optional.of(why);
         }

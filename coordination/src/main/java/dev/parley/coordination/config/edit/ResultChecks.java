@@ -151,6 +151,10 @@ public final class ResultChecks {
         return EntryLeaf.of(entry, StrictJson.stored(json));
     }
 
+    boolean leavesSpellings() {
+        return !otherSpellings.isEmpty();
+    }
+
     List<PlanWarning> warnings() {
         return Stream.of(
                         PlanWarning.about(

@@ -1,114 +1,77 @@
 package dev.parley.coordination.config.edit;
 
 import dev.parley.coordination.config.layer.LayerNames;
-import dev.parley.coordination.text.Nearest;
+import dev.parley.coordination.config.layer.NearMiss;
+import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Warns of a new service or environment whose name looks like a misspelling of an existing one. Numbers and short words tell siblings
- * apart, as in {@code service2} and {@code prod-us}, so a difference in them is taken as intended.
- */
-public final class SimilarNames {
-    private static final Pattern WORD_BOUNDARY =
-            Pattern.compile("[-_.]+|(?<=[a-z])(?=[A-Z])|(?<=\\D)(?=\\d)|(?<=\\d)(?=\\D)");
-    private static final int MISSPELLED_WORD_CHARS_MIN = 4;
+/** Finds the existing service or environment for which the name of a new layer is a {@link NearMiss}. Layers are given by their prefixes. */
+final class SimilarNames {
+    /** One team may say {@code prod} and another {@code production}, so these are mistakes only within a service. */
+    private static final Set<String> USUAL_ENVIRONMENTS = Set.of(
+            "prod", "production", "prd", "dev", "development", "develop", "stage", "staging", "stg", "test", "testing");
 
-    /** Each new name is compared with all existing ones. */
-    private static final int NEW_NAMES_MAX = 100;
+    private final List<String> existing;
+    private final List<String> candidates;
 
-    private SimilarNames() {}
-
-    /**
-     * All arguments are prefixes of layers.
-     *
-     * @param vacated the existing layers that the change empties; a rename that corrects a name must not suggest the old one
-     */
-    public static List<PlanWarning> warnings(List<String> created, List<String> existing, Set<String> vacated) {
-        return Stream.of(
-                        PlanWarning.about(
-                                PlanWarning.Type.UNKNOWN_PATH,
-                                suspects(
-                                        created,
-                                        existing,
-                                        vacated,
-                                        LayerNames::applicationOf,
-                                        Set.of(LayerNames.SHARED)),
-                                list -> "the change creates a new service: " + list),
-                        PlanWarning.about(
-                                PlanWarning.Type.UNKNOWN_PROFILE,
-                                suspects(
-                                        created,
-                                        existing,
-                                        vacated,
-                                        LayerNames::profileOf,
-                                        Set.of(LayerNames.BASE, LayerNames.DEFAULT)),
-                                list -> "the change creates a new environment: " + list))
-                .flatMap(Optional::stream)
-                .toList();
+    /** @param vacated the existing layers that the change empties; a rename that corrects a name must not suggest the old one */
+    SimilarNames(Collection<String> existing, Set<String> vacated) {
+        this.existing = List.copyOf(existing);
+        this.candidates =
+                existing.stream().filter(layer -> !vacated.contains(layer)).toList();
     }
 
-    private static List<String> suspects(
-            List<String> created,
-            List<String> existing,
-            Set<String> vacated,
-            UnaryOperator<String> nameOf,
-            Set<String> builtIn) {
-        Set<String> known = existing.stream().map(nameOf).collect(Collectors.toSet());
-        List<Words> candidates = existing.stream()
-                .filter(layer -> !vacated.contains(layer))
-                .map(nameOf)
-                .distinct()
-                .map(Words::of)
-                .toList();
-        return created.stream()
-                .map(nameOf)
-                .filter(name -> !known.contains(name) && !builtIn.contains(name))
-                .distinct()
-                .limit(NEW_NAMES_MAX)
-                .map(Words::of)
-                .flatMap(given -> candidates.stream()
-                        .filter(given::resembles)
-                        .limit(1)
-                        .map(meant -> given.name() + " (did you mean " + meant.name() + "?)"))
-                .toList();
+    Optional<String> serviceMeantBy(String created) {
+        String service = LayerNames.applicationOf(created);
+        boolean isKnown = service.equals(LayerNames.SHARED)
+                || existing.stream().map(LayerNames::applicationOf).anyMatch(service::equals);
+        return isKnown
+                ? Optional.empty()
+                : resembling(service, candidates.stream().map(LayerNames::applicationOf));
     }
 
-    private record Words(String name, List<String> words, String joined) {
-        static Words of(String name) {
-            List<String> words = WORD_BOUNDARY
-                    .splitAsStream(name)
-                    .filter(word -> !word.isEmpty())
-                    .map(word -> word.toLowerCase(Locale.ROOT))
-                    .toList();
-            return new Words(name, words, String.join("", words));
+    Optional<String> environmentMeantBy(String created) {
+        String service = LayerNames.applicationOf(created);
+        String environment = LayerNames.profileOf(created);
+        Predicate<String> isOwn = layer -> service.equals(LayerNames.SHARED)
+                || LayerNames.applicationOf(layer).equals(service);
+        List<String> namesakes = existing.stream()
+                .filter(layer -> LayerNames.profileOf(layer).equals(environment))
+                .toList();
+        if (Set.of(LayerNames.BASE, LayerNames.DEFAULT).contains(environment)
+                || namesakes.stream().anyMatch(isOwn.or(LayerNames.prefix(LayerNames.SHARED, environment)::equals))) {
+            return Optional.empty();
         }
+        boolean isUnheardOf = namesakes.isEmpty() && !USUAL_ENVIRONMENTS.contains(environment);
+        return resembling(environment, candidates.stream().filter(isOwn).map(LayerNames::profileOf))
+                .or(() -> isUnheardOf
+                        ? resembling(environment, candidates.stream().map(LayerNames::profileOf))
+                        : Optional.empty());
+    }
 
-        /** Whether the names differ only in case and separators, or by one slip in one word. */
-        boolean resembles(Words other) {
-            if (joined.equals(other.joined)) {
-                return true;
-            }
-            if (words.size() != other.words.size() || Math.abs(joined.length() - other.joined.length()) > 1) {
-                return false;
-            }
-            int[] differing = IntStream.range(0, words.size())
-                    .filter(i -> !words.get(i).equals(other.words.get(i)))
-                    .toArray();
-            return differing.length == 1 && isSlip(words.get(differing[0]), other.words.get(differing[0]));
-        }
+    private static Optional<String> resembling(String name, Stream<String> known) {
+        NearMiss given = NearMiss.of(name);
+        return known.distinct()
+                .filter(other -> given.resembles(NearMiss.of(other)))
+                .findFirst();
+    }
 
-        private static boolean isSlip(String one, String other) {
-            return Math.max(one.length(), other.length()) >= MISSPELLED_WORD_CHARS_MIN
-                    && !Character.isDigit(one.charAt(0))
-                    && Nearest.distance(one, other) == 1;
-        }
+    /** The likeliest layers whose creation would make this one a near miss. All of them cannot be listed. */
+    static Stream<String> rivalsOf(String created) {
+        String environment = LayerNames.profileOf(created);
+        NearMiss given = NearMiss.of(environment);
+        Stream<String> swaps = IntStream.range(1, USUAL_ENVIRONMENTS.contains(environment) ? environment.length() : 0)
+                .mapToObj(at -> environment.substring(0, at - 1)
+                        + environment.charAt(at)
+                        + environment.charAt(at - 1)
+                        + environment.substring(at + 1));
+        return Stream.concat(USUAL_ENVIRONMENTS.stream(), swaps)
+                .filter(other -> !other.equals(environment) && given.resembles(NearMiss.of(other)))
+                .map(other -> LayerNames.prefix(LayerNames.applicationOf(created), other));
     }
 }

@@ -10,7 +10,10 @@ import tools.jackson.databind.node.BooleanNode;
 
 /** Properties and env files have only strings. Their text takes the type of the value that it replaces, if it spells such a value. */
 public final class StoredTypes {
-    private static final Pattern BOOLEAN = Pattern.compile("true|false", Pattern.CASE_INSENSITIVE);
+    /** The words that Spring, YAML 1.1 and most readers of environment variables take for a boolean. */
+    private static final Pattern TRUE = Pattern.compile("true|yes|on|1", Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern FALSE = Pattern.compile("false|no|off|0", Pattern.CASE_INSENSITIVE);
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
 
     private StoredTypes() {}
@@ -29,10 +32,12 @@ public final class StoredTypes {
                 .orElse(value);
     }
 
-    private static JsonNode parsed(JsonNode stored, JsonNode string) {
+    /** The value of the stored type that a string spells, or else the string. */
+    static JsonNode parsed(JsonNode stored, JsonNode string) {
         String text = string.stringValue(null).trim();
-        if (stored.isBoolean() && BOOLEAN.matcher(text).matches()) {
-            return BooleanNode.valueOf(Boolean.parseBoolean(text));
+        if (stored.isBoolean()
+                && (TRUE.matcher(text).matches() || FALSE.matcher(text).matches())) {
+            return BooleanNode.valueOf(TRUE.matcher(text).matches());
         }
         boolean spellsType =
                 (stored.isNumber() && NUMBER.matcher(text).matches()) || (stored.isArray() && text.startsWith("["));

@@ -11,12 +11,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
-/** Finds the values whose type a change alters: within their layer, or against an inherited boolean. */
+/** Finds the values whose type a change alters. That is a slip if the value {@linkplain SpelledTypes only spells} the former type. */
 final class TypeChanges {
+    private final ChangeSource source;
+    private final Slips slips;
     private final Findings changes = new Findings();
+
+    TypeChanges(ChangeSource source, Slips slips) {
+        this.source = source;
+        this.slips = slips;
+    }
 
     /** @param inherited the values of the weaker layers after the change, by name */
     void checkWithin(ChangedLayer layer, Map<String, Bytes> inherited) {
@@ -25,6 +35,7 @@ final class TypeChanges {
         var written = new NameSet(layer.written().stream().map(Property::name));
         var formerNames = new NameSet(before.keySet().stream());
         var newNames = new NameSet(after.keySet().stream());
+        Set<Bytes> keptNumbers = numbersThatReplaceNumbers(layer);
         for (String name : Sets.union(before.keySet(), after.keySet())) {
             Bytes former = before.get(name);
             Bytes present = after.get(name);
@@ -33,7 +44,7 @@ final class TypeChanges {
             }
             ValueType from = former != null ? ValueType.of(former) : shapeOf(name, formerNames, newNames);
             ValueType to = present != null ? ValueType.of(present) : shapeOf(name, newNames, formerNames);
-            boolean returnsToInherited = to == ValueType.BOOLEAN && isBoolean(inherited.get(name));
+            boolean returnsToInherited = to == ValueType.BOOLEAN && isOf(ValueType.BOOLEAN, inherited.get(name));
             // A deletion can uncover an older entry of the name, whose type the change does not choose.
             boolean isWritten = present != null
                     ? written.contains(name)
@@ -41,11 +52,37 @@ final class TypeChanges {
             if (returnsToInherited || !isWritten) {
                 continue;
             }
-            add(layer.prefix() + name, from, to);
-            if (former != null && present != null && from == ValueType.LIST && to == ValueType.LIST) {
-                checkElement(layer.prefix(), name, former, present);
+            if (former == null || present == null) {
+                add(layer.prefix() + name, from, to);
+            } else if (from == ValueType.LIST && to == ValueType.LIST) {
+                checkElements(layer.prefix() + name, former, present);
+            } else if (from != to) {
+                Bytes weaker = inherited.get(name);
+                boolean hasPrecedent = keptNumbers.contains(present)
+                        || (from != ValueType.BOOLEAN && weaker != null && ValueType.of(weaker) == to);
+                if (hasPrecedent
+                        || !addSlip(layer.prefix() + name, StrictJson.stored(former), StrictJson.stored(present))) {
+                    add(layer.prefix() + name, from, to);
+                }
             }
         }
+    }
+
+    /** Such a number also goes to the other spellings of its name, even if they were text. */
+    private static Set<Bytes> numbersThatReplaceNumbers(ChangedLayer layer) {
+        return layer.written().stream()
+                .filter(property -> isOf(ValueType.NUMBER, layer.formerValues().get(property.name()))
+                        && isOf(ValueType.NUMBER, property.json()))
+                .map(Property::json)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether the value is a slip. */
+    private boolean addSlip(String place, JsonNode former, JsonNode value) {
+        Optional<String> cause = SpelledTypes.slip(former, value, source);
+        cause.ifPresent(text ->
+                slips.add(Slip.Kind.SPELLED_TYPE, place, "The new value of " + place + " " + text, Optional.empty()));
+        return cause.isPresent();
     }
 
     /** A name without a value of its own is a list or a section only if its elements or members take the place of such a value. */
@@ -56,8 +93,8 @@ final class TypeChanges {
         return names.hasMembersOf(name) && !other.hasMembersOf(name) ? ValueType.SECTION : ValueType.NONE;
     }
 
-    /** Positions identify the elements of a list only if a single one differs. Otherwise the elements may have moved. */
-    private void checkElement(String prefix, String name, Bytes former, Bytes present) {
+    /** Positions identify the elements of a list only if it keeps its length, and if the values have not moved. */
+    private void checkElements(String list, Bytes former, Bytes present) {
         List<Scalar> before = Scalar.allIn("", StrictJson.stored(former));
         List<Scalar> after = Scalar.allIn("", StrictJson.stored(present));
         if (before.size() != after.size()) {
@@ -66,14 +103,20 @@ final class TypeChanges {
         int[] differing = IntStream.range(0, before.size())
                 .filter(i -> !before.get(i).equals(after.get(i)))
                 .toArray();
-        if (differing.length == 1) {
-            Scalar from = before.get(differing[0]);
-            Scalar to = after.get(differing[0]);
+        Set<JsonNode> formerValues = before.stream().map(Scalar::value).collect(Collectors.toSet());
+        for (int i : differing) {
+            Scalar from = before.get(i);
+            Scalar to = after.get(i);
+            boolean mayHaveMoved = differing.length > 1 && formerValues.contains(to.value());
             // A scalar shows a null as empty text.
-            if (from.name().equals(to.name())
-                    && !from.text().isEmpty()
-                    && !to.text().isEmpty()) {
-                add(prefix + name + to.name(), ValueType.of(from.value()), ValueType.of(to.value()));
+            if (mayHaveMoved
+                    || !from.name().equals(to.name())
+                    || from.text().isEmpty()
+                    || to.text().isEmpty()) {
+                continue;
+            }
+            if (!addSlip(list + to.name(), from.value(), to.value()) && differing.length == 1) {
+                add(list + to.name(), ValueType.of(from.value()), ValueType.of(to.value()));
             }
         }
     }
@@ -85,15 +128,28 @@ final class TypeChanges {
     void checkInherited(ChangedLayer layer, Map<String, Bytes> inherited, MergedConfig result) {
         for (Property property : result.properties()) {
             Bytes former = layer.formerValues().get(property.name());
+            Bytes weaker = inherited.get(property.name());
             if (property.source().layer().equals(layer.prefix())
                     && layer.changed().contains(property.source().entry())
                     && (former == null || ValueType.of(former) == ValueType.NONE)
-                    && isBoolean(inherited.get(property.name()))) {
-                ValueType type = ValueType.of(property.json());
-                if (type.conflictsWith(ValueType.BOOLEAN)) {
-                    changes.add(layer.prefix() + property.name(), " from an inherited boolean to " + type.phrase());
-                }
+                    && weaker != null) {
+                checkOverride(layer.prefix() + property.name(), weaker, property.json());
             }
+        }
+    }
+
+    private void checkOverride(String place, Bytes inherited, Bytes json) {
+        ValueType from = ValueType.of(inherited);
+        ValueType to = ValueType.of(json);
+        // The text of a properties file takes an inherited type only if that is a boolean.
+        boolean mayBeUntyped = source == ChangeSource.FILES && to == ValueType.TEXT && from != ValueType.BOOLEAN;
+        if (!from.conflictsWith(to)
+                || mayBeUntyped
+                || addSlip(place, StrictJson.stored(inherited), StrictJson.stored(json))) {
+            return;
+        }
+        if (from == ValueType.BOOLEAN) {
+            changes.add(place, " from an inherited boolean to " + to.phrase());
         }
     }
 
@@ -106,8 +162,8 @@ final class TypeChanges {
         return values;
     }
 
-    private static boolean isBoolean(@Nullable Bytes json) {
-        return json != null && ValueType.of(json) == ValueType.BOOLEAN;
+    private static boolean isOf(ValueType type, @Nullable Bytes json) {
+        return json != null && ValueType.of(json) == type;
     }
 
     private void add(String place, ValueType from, ValueType to) {

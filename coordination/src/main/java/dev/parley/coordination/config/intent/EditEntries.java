@@ -1,6 +1,9 @@
 package dev.parley.coordination.config.intent;
 
+import com.google.common.collect.Sets;
+import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.change.RefusedChange;
+import dev.parley.coordination.config.edit.Completion;
 import dev.parley.coordination.config.edit.LayerEditor;
 import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.coordination.config.edit.ResultChecks;
@@ -12,18 +15,27 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 
-/** Makes the given changes, and gives the other spellings of the written names the same values in their layers. */
+/** Makes the given changes, {@linkplain Completion completed} with the lists of their elements and with their other spellings. */
 public record EditEntries(List<ConfigChange> changes) implements Intent {
 
     Draft draft(Planning planning) {
+        Set<ConfigChange> completed = new LinkedHashSet<>(changes);
         List<ConfigChange> followers = new ArrayList<>();
         List<String> guarded = new ArrayList<>();
         ResultChecks.byLayer(changes).forEach((prefix, ofLayer) -> {
-            if (followers.addAll(followers(planning, prefix, ofLayer))) {
+            List<ConfigChange> all = completed(
+                    planning, prefix, ofLayer, !planning.context().allowed().contains(Doubt.OTHER_SPELLING));
+            if (!all.equals(ofLayer)) {
+                completed.removeAll(
+                        Sets.difference(Set.copyOf(ofLayer), Set.copyOf(all)).immutableCopy());
+                completed.addAll(all);
+                followers.addAll(
+                        all.subList(completed(planning, prefix, ofLayer, false).size(), all.size()));
                 guarded.add(prefix);
             }
         });
@@ -32,12 +44,7 @@ public record EditEntries(List<ConfigChange> changes) implements Intent {
                 PlanWarning.Type.OTHER_SPELLING,
                 followers.stream().map(follower -> follower.path().toString()).toList(),
                 list -> "the change also applies to " + list + ", which defines the same name as " + original);
-        return new Draft(
-                Stream.concat(changes.stream(), followers.stream()).toList(),
-                guarded,
-                "",
-                warning.stream().toList(),
-                new Draft.Origin.Edit());
+        return new Draft(List.copyOf(completed), guarded, "", warning.stream().toList(), new Draft.Origin.Edit());
     }
 
     /** The other spellings cannot follow in a layer that the caller may not read, because the release would show their entries. */
@@ -57,16 +64,19 @@ public record EditEntries(List<ConfigChange> changes) implements Intent {
         }
     }
 
-    private static List<ConfigChange> followers(Planning planning, String prefix, List<ConfigChange> ofLayer) {
+    private static List<ConfigChange> completed(
+            Planning planning, String prefix, List<ConfigChange> ofLayer, boolean withSpellings) {
         try {
             if (planning.context().may(Planning.toRead(prefix))) {
-                return LayerEditor.followers(planning.layer(prefix), ofLayer);
+                return Completion.ofLayer(planning.layer(prefix), ofLayer, withSpellings);
             }
-            requireNoHiddenSpelling(planning, prefix, ofLayer);
-            return List.of();
+            if (withSpellings) {
+                requireNoHiddenSpelling(planning, prefix, ofLayer);
+            }
+            return ofLayer;
         } catch (UnrepresentableConfig tooLarge) {
             // The change may be what makes the layer readable again.
-            return List.of();
+            return ofLayer;
         }
     }
 }

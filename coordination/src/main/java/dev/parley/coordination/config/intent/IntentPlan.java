@@ -30,12 +30,14 @@ public record IntentPlan(
     /**
      * The release with which a client carries out the plan.
      *
+     * @param namesSource whether the release is to say where its values come from, so that it is judged as its plan was
      * @param assessment empty if the requester may write the entries, but not read them
      * @param defaultStages those of the protections, unless the requester has asked for a roll-out
      */
     public record Planned(
             List<ConfigChange> changes,
             ReleaseTerms terms,
+            boolean namesSource,
             Optional<DryRun.Assessment> assessment,
             Optional<List<RolloutPlan.Stage>> defaultStages,
             ResultWarnings.Checked checked) {}

@@ -9,7 +9,6 @@ import dev.parley.coordination.config.change.Release;
 import dev.parley.coordination.config.change.ReleaseTerms;
 import dev.parley.coordination.config.change.ResultWarnings;
 import dev.parley.coordination.config.edit.ChangeSource;
-import dev.parley.coordination.config.edit.EffectCheck.Occasion;
 import dev.parley.coordination.config.edit.LayerDiff;
 import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.coordination.config.edit.Promotion;
@@ -19,12 +18,14 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.UnchangedSince;
 import dev.parley.store.config.ProtectionCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.turns.Turns;
+import dev.parley.store.view.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,13 +82,16 @@ public record Planner(ConfigChanges changes, SecretCopies secrets) {
         Optional<Promotion.Result> promotion = draft.origin() instanceof Draft.Origin.Promoted(Promotion.Result result)
                 ? Optional.of(result)
                 : Optional.empty();
+        List<ConfigChange> completed = release.flatMap(IntentPlan.Planned::assessment)
+                .map(DryRun.Assessment::changes)
+                .orElse(List.of());
         List<PlanWarning> warnings = new ArrayList<>(draft.warnings());
         release.ifPresent(planned -> warnings.addAll(planned.checked().warnings()));
         return new IntentPlan(
                 planning.read().revision(),
                 release,
                 draft.comment(),
-                isBlind || promotion.isPresent() ? List.of() : planning.differences(draft.changes()),
+                isBlind || promotion.isPresent() ? List.of() : planning.differences(completed),
                 promotion,
                 rollouts,
                 warnings);
@@ -147,19 +151,31 @@ public record Planner(ConfigChanges changes, SecretCopies secrets) {
                 : guarded;
     }
 
+    /** The release may go to any node, and a node of version 1.5 would refuse the field. A claim to restore says the same. */
+    private static boolean namesSource(Planning planning, ReleaseTerms terms) {
+        return terms.source() != ChangeSource.ENTRIES
+                && terms.restores().isEmpty()
+                && ClusterState.formatLevel(planning.read().view()) >= EntryCodec.LEVEL_OF_INTENDED_CONFIG;
+    }
+
     private static IntentPlan.Planned blindly(Planning planning, List<ConfigChange> drafted, ReleaseTerms terms) {
         terms.requireFits(drafted);
         var warnings = new ResultWarnings(planning.context(), drafted, terms.source());
         return new IntentPlan.Planned(
-                drafted, terms, Optional.empty(), Optional.empty(), warnings.previewBlindly(planning.read()));
+                drafted,
+                terms,
+                namesSource(planning, terms),
+                Optional.empty(),
+                Optional.empty(),
+                warnings.previewBlindly(planning.read()));
     }
 
     private IntentPlan.Planned checked(
             Planning planning, List<ConfigChange> drafted, ReleaseTerms terms, boolean withValues, Set<Long> aborted) {
         StateSnapshot read = planning.read();
         Release release = terms.release(planning.context(), drafted);
-        DryRun.Assessment assessment = new DryRun(changes, planning.context())
-                .assess(read, release, withValues ? DryRun.Detail.VALUES : DryRun.Detail.EFFECT, aborted);
+        DryRun.Preview preview = new DryRun(changes, planning.context())
+                .plan(read, release, withValues ? DryRun.Detail.VALUES : DryRun.Detail.EFFECT, aborted);
         Optional<List<RolloutPlan.Stage>> defaultStages = terms.staging().isPresent()
                 ? Optional.empty()
                 : ProtectionCheck.ofPaths(read.view(), read.revision(), release.paths())
@@ -167,8 +183,9 @@ public record Planner(ConfigChanges changes, SecretCopies secrets) {
         return new IntentPlan.Planned(
                 drafted,
                 terms,
-                Optional.of(assessment),
+                namesSource(planning, terms),
+                Optional.of(preview.assessment()),
                 defaultStages,
-                ResultWarnings.of(planning.context(), release).preview(read, Occasion.PLAN));
+                preview.checked());
     }
 }

@@ -130,6 +130,11 @@ public final class ChangeTurn implements AutoCloseable {
                 : command;
     }
 
+    /** The state machine keeps a reservation only after a refusal of its own guard. After any other, the next attempt needs a new one. */
+    public void forgetReservation() {
+        reservation = OptionalLong.empty();
+    }
+
     /** Called repeatedly while the members vote on the current attempt. */
     public void stillPending(ConfigProposal pending) {
         if (attemptStart.isPresent() && isOver()) {

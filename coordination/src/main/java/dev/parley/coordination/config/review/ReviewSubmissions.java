@@ -13,7 +13,6 @@ import dev.parley.coordination.config.change.NewSchemas;
 import dev.parley.coordination.config.change.PrefixSchemaCheck;
 import dev.parley.coordination.config.change.RefusedChange;
 import dev.parley.coordination.config.change.Release;
-import dev.parley.coordination.config.change.ResultWarnings;
 import dev.parley.coordination.config.change.Staging;
 import dev.parley.coordination.config.change.Submitted;
 import dev.parley.coordination.config.edit.PlanWarning;
@@ -61,6 +60,7 @@ public final class ReviewSubmissions {
     private final PrefixSchemaCheck schemaCheck;
     private final ChangeContext context;
     private final long deadline;
+    private List<PlanWarning> warnings = List.of();
 
     public ReviewSubmissions(ConfigChanges changes, ReviewEffects effects, ReviewKeys keys, ChangeContext context) {
         this.changes = changes;
@@ -74,9 +74,6 @@ public final class ReviewSubmissions {
     public Opened open(ReviewRequest review) {
         Submitted submitted = context.submit(opening(withUsableSchemas(review)));
         if (submitted.first().orElse(null) instanceof Result.Decided(Outcome.ReviewStored(long id), long revision)) {
-            List<PlanWarning> warnings = review.entries()
-                    .map(release -> ResultWarnings.of(context, release).afterCommit(revision))
-                    .orElse(List.of());
             return new Opened(id, revision, submitted.isReplay(), warnings);
         }
         Command asked =
@@ -98,9 +95,10 @@ public final class ReviewSubmissions {
             var change = new ReviewedChange(Optional.empty(), review.schemas(), review.comment(), Optional.empty());
             return openingCommand(change);
         }
-        ConfigProposer.Request requested = review.entries().get().request();
-        long checkedAt = changes.assuming(review.schemas())
+        ConfigChanges.Validated validated = changes.assuming(review.schemas())
                 .validate(context, review.entries().get());
+        ConfigProposer.Request requested = validated.request();
+        warnings = validated.warnings();
         Optional<Census> census = changes.censuses().take(context, requested);
         ConfigProposer.Request staged = requested.plan().isPresent() || census.isEmpty()
                 ? requested
@@ -109,7 +107,10 @@ public final class ReviewSubmissions {
                         .orElse(requested);
         changes.requireHealthy(context, staged);
         var change = new ReviewedChange(
-                Optional.of(staged.commandCheckedAt(checkedAt)), review.schemas(), review.comment(), Optional.empty());
+                Optional.of(staged.commandCheckedAt(validated.checkedRevision())),
+                review.schemas(),
+                review.comment(),
+                Optional.empty());
         Command open = ChangeCensus.attach(census, List.of(), openingCommand(change));
         try (StateSnapshot read = context.readNewest()) {
             // A repeated request gets its first answer, even if its change would be invalid by now.

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,58 +61,111 @@ final class EffectCheckTest {
         }
     }
 
-    private List<PlanWarning> check(String changes, ChangeSource source, Occasion occasion) {
+    private EffectCheck.Result check(String changes, ChangeSource source, Occasion occasion) {
         scans = 0;
         var layers = new ReadableLayers(this::scan, range -> true);
-        List<PlanWarning> warnings =
-                new EffectCheck(layers, parse(changes), source, occasion, (merged, merge) -> merge.run()).warnings();
+        EffectCheck.Result result =
+                new EffectCheck(layers, parse(changes), source, occasion, (merged, merge) -> merge.run()).run();
         gap = layers.gap();
-        return warnings;
+        return result;
     }
 
-    private List<PlanWarning> write(String changes) {
-        return check(changes, ChangeSource.ENTRIES, Occasion.WRITE);
+    /** The kinds of the slips, and the types of the warnings. */
+    private static List<Enum<?>> findings(EffectCheck.Result result) {
+        return Stream.<Enum<?>>concat(
+                        result.slips().stream().map(Slip::kind),
+                        result.warnings().stream().map(PlanWarning::type))
+                .toList();
+    }
+
+    private List<Enum<?>> write(String changes) {
+        return findings(check(changes, ChangeSource.ENTRIES, Occasion.WRITE));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        shop/prod/hosts=['A1','B1','C1']              | shop/prod/hosts[1]='X1'              | DROPS_VALUES   | shop/prod/hosts[0], shop/prod/hosts[2],
-        shop/_base/hosts=['A1','B1']                  | shop/prod/hosts[0]='X1'              | DROPS_VALUES   | shop/_base/hosts[1],
-        shop/_base/hosts=['A1','B1']                  | application/prod/hosts[1]='X1'       | DROPS_VALUES   | shop/_base/hosts[0],
-        shop/_base/my-hosts=['A1','B1']               | shop/prod/myHosts[1]='X1'            | DROPS_VALUES   | shop/_base/my-hosts[0],
-        shop/_base/s=[{'url':'A1','key':'B1'}]        | shop/prod/s[0].key='parley-sealed:1' | DROPS_VALUES   | shop/_base/s[0].url,
-        shop/_base/s=[{'u':1,'k':1},{'k':1}]          | shop/prod/s[0].k=2; shop/prod/s[1].k=2 | DROPS_VALUES | shop/_base/s[0].u,
-        shop/_base/proxy='A1'                         | shop/prod/proxy/host='X1'            | DROPS_VALUES   | shop/_base/proxy in JSON
-        shop/_base/h[0]=1; shop/_base/h[1]=1; shop/prod/h[0]=2 | shop/prod/h[3]=2            | DROPS_VALUES   | brings back shop/_base/h[1],
-        shop/_schema={'x-profiles':['prod,eu']}; shop/prod/h=[1,2] | shop/eu/h[1]=3          | DROPS_VALUES   | shop/prod/h[0],
-        shop/prod/version='1.9'                       | shop/prod/version=1.10               | CHANGES_TYPE   | shop/prod/version from text to a number
-        shop/prod/db={'pool':20}                      | shop/prod/db.pool='X1'               | CHANGES_TYPE   | shop/prod/db.pool from a number to text
-        shop/prod/db={'pool':20}                      | shop/prod/db=20                      | CHANGES_TYPE   | shop/prod/db from a section to a number
-        shop/prod/v=['1.8','1.9']                     | shop/prod/v=['1.8',1.10]             | CHANGES_TYPE   | shop/prod/v[1] from text to a number
-        shop/_base/on=true                            | shop/prod/on='false'                 | CHANGES_TYPE   | from an inherited boolean to text
-        shop/_base/on=true; shop/prod/on=null         | shop/prod/on='false'                 | CHANGES_TYPE   | from an inherited boolean to text
-        shop/prod/x=1                                 | /shop/prod/x=2                       | MISSES_SERVICE | did you mean shop/prod/x?
-        shop/prod/x=1                                 | shop//x=2                            | MISSES_SERVICE | did you mean shop/prod/x?
-        shop/prod/x=1                                 | shop//y=2                            | MISSES_SERVICE | did you mean shop/<environment>/y?
-        shop/prod/x=1                                 | shop//prod/x=2                       | MISSES_SERVICE | did you mean shop/prod/x?
-        shop/eu/x=1                                   | shop/eu//x=2                         | MISSES_SERVICE | did you mean shop/eu/x?
-        shop/prod/y=1                                 | shop/prod/x/=2                       | MISSES_SERVICE | did you mean shop/prod/x?
-        shop/prod/x=1                                 | shop/prod/x =2                       | MISSES_SERVICE | did you mean shop/prod/x?
-        shop/_base/x=1                                | shop/eu={'x':2}                      | MISSES_SERVICE | did you mean shop/eu/<name>?
-        shop/_base/x=1                                | shop/prod/={'x':2}                   | MISSES_SERVICE | did you mean shop/prod/<name>?
-        shop/_base/db/pool=1                          | shop/db/pool=2                       | MISSES_SERVICE | did you mean shop/_base/db/pool?
-        shop/prod/x=1                                 | /shop/prod/x                         | MISSES_SERVICE | did you mean shop/prod/x?
-        shop/prod/db/pool=1                           | shop/prod/db.pool                    | MISSES_SERVICE | the entry shop/prod/db/pool defines
-        shop/prod/x=1                                 | shop/prdo/x=2                        | UNKNOWN_PROFILE | did you mean prod?
+        ENTRIES | shop/prod/hosts=['A1','B1','C1']  | shop/prod/hosts[7]='X1'              | LIST_ELEMENT | the whole list shop/prod/hosts,
+        ENTRIES | shop/_base/hosts=['A1','B1']      | shop/prod/hosts[0]='X1'              | LIST_ELEMENT | the whole list shop/_base/hosts,
+        ENTRIES | shop/_base/hosts=['A1','B1']      | application/prod/hosts[1]='X1'       | LIST_ELEMENT | at application/prod/hosts.
+        ENTRIES | shop/_base/hosts=['A1','B1']      | shop/prod/hosts[1]                   | LIST_ELEMENT | inherits that list
+        FILES   | shop/_base/hosts=['A1','B1','C1'] | shop/prod/hosts[2]='X1'              | LIST_ELEMENT | at shop/prod/hosts.
+        FILES   | mail/prod/x=1 | shop/_base/h=[1,2,3]; shop/prod/h[2]=4 | LIST_ELEMENT | shop/_base/h,
+        FILES   | shop/prod/h[0]=1; shop/prod/h[1]=1; shop/prod/h[2]=1 | shop/prod/h[1]    | LIST_ELEMENT | a gap
+        ENTRIES | shop/_base/my-hosts=['A1','B1']   | shop/prod/myHosts[1]='X1'            | LIST_ELEMENT | shop/_base/my-hosts,
+        ENTRIES | shop/_base/s=[{'url':'A1','key':'B1'}] | shop/prod/s[0].key='parley-sealed:1' | LIST_ELEMENT | shop/_base/s,
+        ENTRIES | shop/_base/s=[{'u':1,'k':1},{'k':1}] | shop/prod/s[0].k=2; shop/prod/s[1].k=2 | LIST_ELEMENT | shop/_base/s,
+        ENTRIES | shop/_base/h[0]=1; shop/_base/h[1]=1; shop/prod/h[0]=2 | shop/prod/h[3]=2 | LIST_ELEMENT | a gap
+        ENTRIES | shop/_schema={'x-profiles':['prod,eu']}; shop/prod/h=[1,2] | shop/eu/h[1]=3 | LIST_ELEMENT | shop/prod/h,
+        ENTRIES | shop/prod/version='1.9'           | shop/prod/version=1.10               | SPELLED_TYPE | shop/prod/version is a number
+        FILES   | shop/_base/version='1.9'          | shop/prod/version=1.10               | SPELLED_TYPE | shop/prod/version is a number
+        ENTRIES | shop/prod/v=['1.8','1.9']         | shop/prod/v=['1.8',1.10]             | SPELLED_TYPE | shop/prod/v[1] is a number
+        ENTRIES | shop/prod/db={'pool':20}          | shop/prod/db.pool='20'               | SPELLED_TYPE | only spells a number
+        ENTRIES | shop/_base/pool=20                | shop/prod/pool='30'                  | SPELLED_TYPE | only spells a number
+        ENTRIES | shop/prod/on=true                 | shop/prod/on='Off'                   | SPELLED_TYPE | only spells a boolean
+        FILES   | shop/prod/on=false                | shop/prod/on='false'                 | SPELLED_TYPE | only spells a boolean
+        ENTRIES | shop/_base/on=true                | shop/prod/on='false'                 | SPELLED_TYPE | only spells a boolean
+        ENTRIES | shop/_base/on=true; shop/prod/on=null | shop/prod/on='false'             | SPELLED_TYPE | only spells a boolean
+        ENTRIES | shop/prod/h=[1]                   | shop/prod/h='[2]'                    | SPELLED_TYPE | only spells a list
+        ENTRIES | shop/prod/x=1                     | /shop/prod/x=2                       | STRAY_PATH   | Did you mean shop/prod/x?
+        ENTRIES | shop/prod/x=1; /shop/prod/x=1     | /shop/prod/x=2                       | STRAY_PATH   | Did you mean shop/prod/x?
+        ENTRIES | shop/prod/x=1                     | shop//x=2                            | STRAY_PATH   | Did you mean shop/prod/x?
+        ENTRIES | shop/prod/x=1                     | shop//y=2                            | STRAY_PATH   | Did you mean shop/<environment>/y?
+        ENTRIES | shop/prod/x=1                     | shop//prod/x=2                       | STRAY_PATH   | Did you mean shop/prod/x?
+        ENTRIES | shop/eu/x=1                       | shop/eu//x=2                         | STRAY_PATH   | Did you mean shop/eu/x?
+        ENTRIES | shop/prod/y=1                     | shop/prod/x/=2                       | STRAY_PATH   | Did you mean shop/prod/x?
+        ENTRIES | shop/prod/x=1                     | shop/prod/x =2                       | STRAY_PATH   | Did you mean shop/prod/x?
+        ENTRIES | shop/_base/x=1                    | shop/prod={'x':2}                    | STRAY_PATH   | Did you mean shop/prod/<name>?
+        ENTRIES | shop/_base/x=1                    | shop/prod/={'x':2}                   | STRAY_PATH   | Did you mean shop/prod/<name>?
+        ENTRIES | shop/_base/db/pool=1              | shop/db/pool=2                       | STRAY_PATH   | Did you mean shop/_base/db/pool?
+        ENTRIES | shop/prod/x=1                     | /shop/prod/x                         | STRAY_PATH   | Did you mean shop/prod/x?
+        ENTRIES | shop/prod/db/pool=1               | shop/prod/db.pool                    | STRAY_PATH   | The entry shop/prod/db/pool defines
+        ENTRIES | shop/prod/db/pool=1               | shop/prod/db                         | STRAY_PATH   | --prefix shop/prod/db/
+        ENTRIES | shop/prod/x=1                     | shop/prdo/x=2                        | NEW_LAYER    | Did you mean shop/prod/x?
+        FILES   | shop/prod/x=1                     | shop/production/y=2                  | NEW_LAYER    | Did you mean shop/prod/y?
+        ENTRIES | shop/prod/x=1                     | shpo/prod/x=2                        | NEW_LAYER    | Did you mean shop/prod/x?
         """)
-    void aDoubtfulChangeGetsOneWarningWithoutValues(
-            String entries, String changes, PlanWarning.Type type, String part) {
+    void aSlipIsNamedWithoutValuesAndWithoutAWarning(
+            ChangeSource source, String entries, String changes, Slip.Kind kind, String part) {
         store(entries);
         for (Occasion occasion : Occasion.values()) {
-            List<PlanWarning> warnings = check(changes, ChangeSource.ENTRIES, occasion).stream()
+            EffectCheck.Result result = check(changes, source, occasion);
+
+            assertEquals(List.of(kind), result.slips().stream().map(Slip::kind).toList(), result::toString);
+            assertTrue(
+                    result.warnings().stream()
+                            .noneMatch(warning ->
+                                    PlanWarning.Type.isDoubt(warning.type().text())),
+                    result::toString);
+            String detail = result.slips().getFirst().detail();
+            assertTrue(detail.contains(part), detail);
+            assertFalse(detail.matches(".*([ABCX]1|1\\.|20|false|sealed).*"), detail);
+            assertEquals(Optional.empty(), gap);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        ENTRIES | shop/_base/proxy='A1'    | shop/prod/proxy/host='X1' | DROPS_VALUES   | shop/_base/proxy in JSON
+        ENTRIES | shop/prod/db={'pool':20} | shop/prod/db.pool='20s'   | CHANGES_TYPE   | shop/prod/db.pool from a number to text
+        ENTRIES | shop/prod/db={'pool':20} | shop/prod/db=20           | CHANGES_TYPE   | shop/prod/db from a section to a number
+        ENTRIES | shop/prod/pool='20'      | shop/prod/pool=30         | CHANGES_TYPE   | from text to a number
+        ENTRIES | shop/prod/on='false'     | shop/prod/on=false        | CHANGES_TYPE   | from text to a boolean
+        ENTRIES | shop/prod/version=1.1    | shop/prod/version='1.10'  | CHANGES_TYPE   | from a number to text
+        FILES   | shop/prod/country=false  | shop/prod/country='NO'    | CHANGES_TYPE   | from a boolean to text
+        ENTRIES | shop/_base/on=true       | shop/prod/on='auto'       | CHANGES_TYPE   | from an inherited boolean to text
+        ENTRIES | shop/_base/x=1           | shop/eu={'x':2}           | MISSES_SERVICE | did you mean shop/eu/<name>?
+        FILES   | carts/prod/x=1           | cards/prod/x=2            | UNKNOWN_PATH   | did you mean carts?
+        """)
+    void aChangeThatMayBeMeantGetsOneWarningWithoutValues(
+            ChangeSource source, String entries, String changes, PlanWarning.Type type, String part) {
+        store(entries);
+        for (Occasion occasion : Occasion.values()) {
+            EffectCheck.Result result = check(changes, source, occasion);
+            List<PlanWarning> warnings = result.warnings().stream()
                     .filter(warning -> PlanWarning.Type.isDoubt(warning.type().text()))
                     .toList();
 
+            assertEquals(List.of(), result.slips());
             assertEquals(List.of(type), warnings.stream().map(PlanWarning::type).toList(), warnings::toString);
             String message = warnings.getFirst().message();
             assertTrue(message.contains(part), message);
@@ -142,7 +196,15 @@ final class EffectCheckTest {
         ENTRIES | shop/prod/pool=null                        | shop/prod/pool=20
         ENTRIES | shop/prod/pool=20                          | shop/prod/pool=null
         ENTRIES | shop/prod/mixed=[1,'a']                    | shop/prod/mixed=['a',1]
-        ENTRIES | shop/_base/pool=20                         | shop/prod/pool='30'
+        FILES   | mail/prod/x=1                              | shop/_base/h=[1,2,3]; shop/prod/h[0]=4
+        FILES   | shop/_base/pool=20                         | shop/prod/pool='30'
+        ENTRIES | shop/_base/pages[404]='a'                  | shop/prod/pages[404]
+        ENTRIES | shop/prod/x=1; /shop/prod/x=2              | /shop/prod/x=2
+        ENTRIES | /legacy/prod/x=1                           | /legacy/prod/db/pool=2
+        ENTRIES | shop/prod/x=1                              | shop/prod/routes/http://a=1
+        ENTRIES | shop/prod/x=1                              | mail/production/x=1
+        ENTRIES | shop/prod/x=1; shop/_declared/production=true | shop/production/x=1
+        STORED  | shop/prod/on=true; shop/_base/h=[1,2]      | shop/prod/on='false'; shop/prod/h[1]=3; /shop/prod/x=1
         ENTRIES | shop/_base/on=true; shop/prod/on='false'   | shop/prod/on=false
         ENTRIES | shop/prod/db/pool='a'; shop/prod/db.pool=1 | shop/prod/db.pool
         STORED  | shop/prod/pool=20                          | shop/prod/pool='many'
@@ -161,8 +223,8 @@ final class EffectCheckTest {
     void anOrdinaryChangeGetsNoWarning(ChangeSource source, String entries, String changes) {
         store(entries);
 
-        assertEquals(List.of(), check(changes, source, Occasion.WRITE));
-        assertEquals(List.of(), check(changes, source, Occasion.DRY_RUN));
+        assertEquals(List.of(), findings(check(changes, source, Occasion.WRITE)));
+        assertEquals(List.of(), findings(check(changes, source, Occasion.DRY_RUN)));
         assertEquals(Optional.empty(), gap);
     }
 
@@ -181,21 +243,20 @@ final class EffectCheckTest {
         }
         assertEquals(List.of(), write("application/prod/new=1"));
         assertTrue(scans < 100, () -> scans + " scans");
-        assertEquals(
-                PlanWarning.Type.DROPS_VALUES,
-                write("application/prod/hosts[1]=3").getFirst().type());
+        assertEquals(List.of(Slip.Kind.LIST_ELEMENT), write("application/prod/hosts[1]=3"));
         assertTrue(scans < 2_100, () -> scans + " scans");
         assertEquals(Optional.of(Gap.LIMIT), gap);
 
         assertEquals(
                 1,
                 check("application/prod/on='no'", ChangeSource.ENTRIES, Occasion.DRY_RUN)
+                        .slips()
                         .size());
         assertEquals(Optional.empty(), gap);
     }
 
     @Test
-    void aFailureOfAnyReadLeavesAGapAndTheOtherWarnings() {
+    void aFailureOfAnyReadLeavesAGapAndTheOtherFindings() {
         store("shop/_base/hosts=[1,2]; shop/prod/pool=1");
         String changes = "shop/prod/hosts[1]=3; shop/eu/pool=1; /shop/prod/pool=2";
         assertEquals(2, write(changes).size());

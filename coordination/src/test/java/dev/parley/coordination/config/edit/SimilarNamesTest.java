@@ -3,6 +3,7 @@ package dev.parley.coordination.config.edit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -10,11 +11,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SimilarNamesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        fraud-scorng/prod/  | fraud-scoring/prod/ | service: fraud-scorng (did you mean fraud-scoring?)
-        Fraud_Scoring/prod/ | fraud-scoring/prod/ | service: Fraud_Scoring (did you mean fraud-scoring?)
-        shop/prodution/     | shop/production/    | environment: prodution (did you mean production?)
-        shop/prdo-eu/       | mail/prod-eu/       | environment: prdo-eu (did you mean prod-eu?)
-        shop/base/          | shop/_base/         | environment: base (did you mean _base?)
+        fraud-scorng/prod/  | fraud-scoring/prod/ | fraud-scoring
+        Fraud_Scoring/prod/ | fraud-scoring/prod/ | fraud-scoring
+        shop/prodution/     | shop/production/    | production
+        shop/production/    | shop/prod/          | prod
+        application/stage/  | shop/staging/       | staging
+        shop/prdo-eu/       | mail/prod-eu/       | prod-eu
+        shop/base/          | shop/_base/         | _base
+        shop/production/    | mail/prod/          |
         shop/_base/         | shop/base/          |
         shop/prod/          | mail/prod/          |
         shop/prod-us/       | shop/prod-eu/       |
@@ -26,11 +30,10 @@ final class SimilarNamesTest {
         tenant1002/prod/    | tenant1001/prod/    |
         serviceB/prod/      | serviceA/prod/      |
         """)
-    void onlyALikelyMisspellingGetsAWarning(String created, String existing, String expected) {
+    void onlyALikelyMisspellingHasAMeantName(String created, String existing, String expected) {
+        var names = new SimilarNames(List.of(existing), Set.of());
         assertEquals(
-                expected == null ? List.of() : List.of("the change creates a new " + expected),
-                SimilarNames.warnings(List.of(created), List.of(existing), Set.of()).stream()
-                        .map(PlanWarning::message)
-                        .toList());
+                Optional.ofNullable(expected),
+                names.serviceMeantBy(created).or(() -> names.environmentMeantBy(created)));
     }
 }

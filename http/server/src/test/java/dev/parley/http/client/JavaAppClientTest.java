@@ -104,7 +104,8 @@ class JavaAppClientTest {
     }
 
     private static long put(String path, String json) {
-        HttpReply reply = server.put("/v1/config/" + path + "?quorum=1", json);
+        HttpReply reply =
+                server.put("/v1/config/" + path + "?quorum=1&allow=other-spelling,spelled-type,list-element", json);
         assertTrue(reply.status() < 300, reply::toString);
         return reply.revision();
     }

@@ -81,7 +81,7 @@ class JavaCallsTest extends ClientCallsContract {
 
     @Test
     void aCommitSaysThatAnotherSpellingKeepsItsValue() {
-        var config = client().config();
+        var config = client().config().allowing("other-spelling");
         assertEquals(
                 List.of(), config.setClusterWide("orders/prod/db/max-size", 5).warnings());
 
@@ -96,11 +96,12 @@ class JavaCallsTest extends ClientCallsContract {
     }
 
     @Test
-    void aDeletionSaysThatAnotherEntryKeepsTheValue() {
+    void aDeletionThatWouldKeepTheValueIsRefused() {
         var config = client().config();
         config.setClusterWide("billing/prod/db/pool", 5);
 
-        assertTrue(config.delete("billing/prod/db.pool").warnings().getFirst().contains("billing/prod/db/pool"));
+        ParleyException refusal = assertRefused("doubtful-change", () -> config.delete("billing/prod/db.pool"));
+        assertEquals(Optional.of("stray-path"), refusal.doubt());
         assertEquals(List.of(), config.delete("billing/prod/db/pool").warnings());
     }
 

@@ -11,7 +11,6 @@ import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -220,15 +219,5 @@ abstract class WholeAppCommand extends PlannedCommand {
             }
             return put(url + "?" + AccessDoubt.ALLOW + "=" + doubt, step.body().orElseThrow());
         }
-    }
-
-    /** Tells the node that the values were accepted before, so that it has no doubts about them. */
-    @Override
-    protected final NodeAnswer send(String url, ObjectNode body) {
-        return ask(
-                "POST",
-                url,
-                body.toString().getBytes(StandardCharsets.UTF_8),
-                Map.of("Content-Type", "application/json", "Parley-Source", "stored"));
     }
 }

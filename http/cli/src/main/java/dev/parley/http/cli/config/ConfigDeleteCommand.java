@@ -84,7 +84,7 @@ public final class ConfigDeleteCommand extends ChangingCommand {
     }
 
     private long deleteAsPlanned(ObjectNode release) {
-        int stored = plan.orElseThrow().deletedPaths().size();
+        int stored = plan.orElseThrow().json().path("entries").isEmpty() ? 0 : 1;
         if (stored > 0) {
             send(release);
         }

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config;
 
+import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -249,7 +250,10 @@ public final class ConfigSecretsCommand extends AskingCommand {
         }
         layers.forEach(unchanged::add);
         change.printResult(
-                this, change.send(change.url() + UNANIMOUS, url -> post(url, change.body(release, comment))));
+                this,
+                change.send(
+                        change.url() + UNANIMOUS,
+                        url -> post(url, change.body(release, comment), ChangeSource.STORED)));
     }
 
     /** Oldest first, so that resealing one entry after another keeps the order of their changes. */
@@ -293,7 +297,7 @@ public final class ConfigSecretsCommand extends AskingCommand {
     }
 
     private void store(JsonNode secret, Bytes value) {
-        Map<String, String> headers = new HashMap<>(JSON);
+        Map<String, String> headers = new HashMap<>(jsonFrom(ChangeSource.STORED));
         headers.put("If-Match", "\"" + secret.path("mod_revision") + "\"");
         change.send(
                 "/v1/config/" + Percent.encode(secret.path("path").asString("")) + UNANIMOUS + "&comment="

@@ -1,8 +1,9 @@
 package dev.parley.http.cli.config;
 
+import dev.parley.coordination.config.edit.Completion;
 import dev.parley.coordination.config.edit.EntryPaths;
 import dev.parley.coordination.config.layer.ConfigLayer;
-import dev.parley.http.cli.config.files.PlanReport;
+import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -14,6 +15,7 @@ import dev.parley.http.message.Percent;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import dev.parley.store.data.LayerPath;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads the list in which a path names an element, and makes the release for a {@link ListElementEdit}. */
+/** Reads the list in which a path names an element, and makes the release that edits it. A node of version 1.5 would wipe the list. */
 final class StoredList {
     private final AskingCommand command;
     private final String path;
@@ -43,15 +45,13 @@ final class StoredList {
      */
     Optional<ObjectNode> releaseWith(JsonNode element, long ifRevision) {
         return LayerPath.of(path)
-                .filter(parts -> EntryPaths.isListElement(parts.entry()))
+                .filter(parts -> EntryPaths.isListElement(parts.entry())
+                        && Key.ruleBrokenBy(Bytes.utf8(path)).isEmpty())
                 .flatMap(parts -> releaseWith(parts, element, ifRevision));
     }
 
     private Optional<ObjectNode> releaseWith(LayerPath parts, JsonNode element, long ifRevision) {
         if (!permissions.include("read config " + parts.layer() + "*")) {
-            // The node cannot warn either, because its warning would reveal what the layer holds.
-            command.warn("you may not read " + parts.layer() + ", so " + PlanReport.shown(parts.entry())
-                    + " is stored as an entry of its own, which hides a list that is stored as a whole");
             return Optional.empty();
         }
         NodeAnswer layer;
@@ -65,13 +65,15 @@ final class StoredList {
         }
         Map<String, Bytes> entries = new LinkedHashMap<>();
         layer.json().forEachEntry((entry, value) -> entries.put(entry, Bytes.utf8(value.toString())));
-        List<ConfigChange> changes =
-                ListElementEdit.changes(new ConfigLayer(parts.layer(), entries), parts.entry(), element);
-        if (changes.isEmpty()) {
+        var requested = new ConfigChange(Key.of(path), Optional.of(Bytes.utf8(element.toString())));
+        List<ConfigChange> changes;
+        try {
+            changes = Completion.ofLayer(new ConfigLayer(parts.layer(), entries), List.of(requested), true);
+        } catch (UnrepresentableConfig tooLarge) {
             return Optional.empty();
         }
         String list = changes.getFirst().path().toString();
-        if (!mayWrite(list)) {
+        if (list.equals(path) || !mayWrite(list)) {
             return Optional.empty();
         }
         if (ifRevision > 0) {

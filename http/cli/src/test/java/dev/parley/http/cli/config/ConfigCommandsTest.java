@@ -180,7 +180,9 @@ final class ConfigCommandsTest {
         withKeys(List.of(newKey, oldKey), node -> {
             assertEquals("orders/prod/pin  " + oldId + "  old-key\n", printed("config secrets"));
             assertEquals(
-                    201, node.put("/v1/config/orders/prod/PIN?unseal=true", "1").status());
+                    201,
+                    node.put("/v1/config/orders/prod/PIN?unseal=true&allow=other-spelling", "1")
+                            .status());
             assertEquals(ExitCode.FAILED, run("config secrets --reseal", new byte[0]));
             printed("config delete orders/prod/PIN");
             assertTrue(printed("config secrets --reseal").endsWith("  current\n"));

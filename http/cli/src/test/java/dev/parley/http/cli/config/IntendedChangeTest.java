@@ -101,12 +101,13 @@ final class IntendedChangeTest {
     }
 
     @Test
-    void aUserWhoMayOnlyWriteStoresTheElementAndIsWarned() throws IOException {
+    void aUserWhoMayOnlyWriteStoresAnElementOnlyByInsisting() throws IOException {
         admin("config set orders/prod/slots [0,0]");
         node.addLimitedUser("writer", "write config orders/*");
 
         assertEquals("", errors("writer", "config set orders/prod/pool 30"));
-        assertTrue(errors("writer", "config set orders/prod/slots[1] 1").contains("as an entry of its own"));
+        node.run("writer", "config set orders/prod/slots[1] 1").assertFails(ExitCode.FAILED, "--allow list-element");
+        assertEquals("", errors("writer", "config set orders/prod/slots[1] 1 --allow list-element"));
         node.run("writer", "config set orders/prod/pool 40 --strict").assertFails(ExitCode.FAILED, "read config");
         node.run("writer", "config rollback orders/prod/ 2 --strict").assertFails(ExitCode.FAILED, "read config");
         assertEquals("{\"pool\":30,\"slots\":[0,0],\"slots[1]\":1}", stored("orders/prod/"));
@@ -117,9 +118,9 @@ final class IntendedChangeTest {
         admin("config set shop/live/old \"false\"");
         file("application.yml", "shared: true\nword: true\n");
         file("shop.yml", "cart:\n  open: true\nold: true\nword: 'yes'\ncount: 1\ndebug: true\n");
-        file("shop-live.env", "DEBUG=false\n");
-        String files = file(
-                "shop-live.properties", "cart.open=false\nshared=false\nold=false\nword=false\ncount=2\nown=true\n");
+        file("shop-live.env", "DEBUG=0\n");
+        String files =
+                file("shop-live.properties", "cart.open=Off\nshared=no\nold=false\nword=false\ncount=2\nown=true\n");
 
         admin("config apply " + files + " --env live");
 
@@ -140,18 +141,15 @@ final class IntendedChangeTest {
     }
 
     @Test
-    void strictCommandsRefuseDoubtfulChanges() throws IOException {
-        admin("config set orders/_base/hosts [\"a\",\"b\"]");
+    void strictCommandsRefuseChangesWithWarnings() throws IOException {
         admin("config set orders/test/pool \"many\"");
         String files = file("orders-prod.yml", "pool: many\n") + " --env prod";
         String review = node.output("dev", "config set orders/prod/pool true --review");
         String before = stored("");
 
         Stream.of(
-                        "set orders/prod/hosts[1] \"x\"",
-                        "set orders/prod/pool \"30\" --review",
-                        "set /orders/prod/pool 30",
-                        "delete /orders/prod/pool",
+                        "set orders/prod/pool \"30s\"",
+                        "set orders/prod/pool \"30s\" --review",
                         "rollout start orders/prod/pool true --stage 1:1m",
                         "promote orders pool --from test --to prod",
                         "promote orders pool --from test --to prod --plan",

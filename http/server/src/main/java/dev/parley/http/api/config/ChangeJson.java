@@ -3,7 +3,6 @@ package dev.parley.http.api.config;
 import dev.parley.coordination.config.change.ChangeEffect;
 import dev.parley.coordination.config.change.ChangeObstacles;
 import dev.parley.coordination.config.change.DryRun;
-import dev.parley.coordination.config.change.Release;
 import dev.parley.coordination.config.change.ResultWarnings;
 import dev.parley.coordination.config.change.ShownValue;
 import dev.parley.coordination.config.edit.PlanWarning;
@@ -37,9 +36,9 @@ public final class ChangeJson {
     private ChangeJson() {}
 
     /** The whole response to a dry run. */
-    public static Answer preview(Release release, DryRun.Preview preview) {
+    public static Answer preview(DryRun.Preview preview) {
         JsonWriter json = new JsonWriter(512).object();
-        paths(json, release.changes());
+        paths(json, preview.assessment().changes());
         assessment(json, preview.assessment());
         checked(json, preview.checked());
         warnings(json, preview.checked().warnings());

@@ -54,7 +54,7 @@ public final class ConfigReleaseResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Body body = JsonObject.read(request, content, fields -> {
-            fields.only(List.of("changes", "comment", "unchanged", "restores"));
+            fields.only(List.of("changes", "comment", "unchanged", "restores", "source"));
             return new Body(
                     ReleaseBody.changes(fields),
                     ReleaseBody.terms(request, params, fields).restoring(ReleaseBody.restores(fields)));
@@ -64,14 +64,13 @@ public final class ConfigReleaseResource implements Resource {
         if (ChangeRequests.isDryRun(params)) {
             request.trail().describe("preview a change of " + ConfigPhrases.valuesOf(release.changes()));
             return ChangeJson.preview(
-                    release,
                     ChangeProblems.orRefuse(request, service.preview(context, release, ChangeRequests.detail(params))));
         }
         request.trail().describe(ConfigPhrases.release(release.changes()));
         request.trail().quote(body.terms().comment());
         Released released = ChangeProblems.orRefuse(request, service.commit(context, release));
         return answer(
-                released.agreed(), release.changes(), json -> ChangeJson.warningsIfAny(json, released.warnings()));
+                released.agreed(), released.changes(), json -> ChangeJson.warningsIfAny(json, released.warnings()));
     }
 
     /**

@@ -175,13 +175,16 @@ public final class ConfigResource implements Resource {
         }
         Answer answer = ChangeJson.withWarningsHeader(Answer.of(204).revision(revision), released.warnings());
         mark(answer, agreed);
+        boolean wasElement = !released.changes().getFirst().path().equals(path);
         return answer.header(
-                "Parley-Deleted", changed(request.replica(), path, agreed).isPresent() ? 1 : 0);
+                "Parley-Deleted",
+                wasElement || changed(request.replica(), path, agreed).isPresent() ? 1 : 0);
     }
 
     private Released commit(ApiRequest request, ChangeContext context, ConfigChange change, ReleaseTerms terms) {
         request.trail().quote(terms.comment());
-        Release release = ChangeProblems.orRefuse(request, service.prepare(context, List.of(change), terms));
+        Release release = ChangeProblems.orRefuse(
+                request, service.prepare(context, List.of(change), terms.from(ReleaseBody.sourceOf(request))));
         return ChangeProblems.orRefuse(request, service.commit(context, release));
     }
 

@@ -53,10 +53,24 @@ public final class ReleaseBody {
         return body.number("restores", 1, Numbers.MAX).map(OptionalLong::of).orElseGet(OptionalLong::empty);
     }
 
-    /** The source that a request declares for its changes. It uses a header, because older nodes refuse unknown fields. */
     private static ChangeSource sourceOf(Request request, JsonObject body) {
+        if (body.has("restores") || body.has("rollback")) {
+            return ChangeSource.STORED;
+        }
+        if (!body.has("source")) {
+            return sourceOf(request);
+        }
+        return switch (body.requiredText("source")) {
+            case "files" -> ChangeSource.FILES;
+            case "stored" -> ChangeSource.STORED;
+            default -> throw Problem.field(body.pointer("source"), "The source must be files or stored.");
+        };
+    }
+
+    /** The source that a request declares for its changes. It uses a header, because older nodes refuse unknown fields. */
+    static ChangeSource sourceOf(Request request) {
         List<String> sources = request.headerLines("Parley-Source");
-        if (body.has("restores") || body.has("rollback") || sources.contains("stored")) {
+        if (sources.contains("stored")) {
             return ChangeSource.STORED;
         }
         return sources.contains("files") ? ChangeSource.FILES : ChangeSource.ENTRIES;

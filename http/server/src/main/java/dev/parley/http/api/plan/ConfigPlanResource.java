@@ -37,7 +37,7 @@ public final class ConfigPlanResource implements Resource {
     private static final List<String> KINDS = List.of(
             "changes", "set", "edit", "assign", "apply", "promote", "undo", "rollback", "rename", "remove", "review");
     private static final List<String> ROLLOUT_FIELDS = List.of("stages", "stop_when", "healthy", "untried");
-    private static final List<String> RELEASE_FIELDS = List.of("changes", "unchanged", "restores");
+    private static final List<String> RELEASE_FIELDS = List.of("changes", "unchanged", "restores", "source");
 
     private final ConfigService service;
 

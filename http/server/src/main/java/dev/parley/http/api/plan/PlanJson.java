@@ -50,7 +50,7 @@ final class PlanJson {
             planned.assessment().ifPresent(assessment -> ChangeJson.assessment(json, assessment));
             planned.defaultStages().ifPresent(stages -> ConfigJson.stages(json, "stages", stages, List.of()));
             ChangeJson.checked(json, planned.checked());
-            writeRelease(planned.changes(), planned.terms());
+            writeRelease(planned);
         });
         if (!plan.comment().isEmpty()) {
             json.name("comment").text(plan.comment());
@@ -108,9 +108,10 @@ final class PlanJson {
     }
 
     /** The body with which a client carries out the plan. */
-    private void writeRelease(List<ConfigChange> changes, ReleaseTerms terms) {
+    private void writeRelease(IntentPlan.Planned planned) {
+        ReleaseTerms terms = planned.terms();
         json.name("release").object().name("changes").array();
-        for (ConfigChange change : changes) {
+        for (ConfigChange change : planned.changes()) {
             json.object().name("path").text(change.path().toString());
             change.json().ifPresentOrElse(value -> json.name("value").value(value), () -> json.name("delete")
                     .bool(true));
@@ -124,6 +125,9 @@ final class PlanJson {
             json.endArray().end();
         });
         terms.restores().ifPresent(revision -> json.name("restores").number(revision));
+        if (planned.namesSource()) {
+            json.name("source").text(terms.source().text());
+        }
         json.end();
     }
 

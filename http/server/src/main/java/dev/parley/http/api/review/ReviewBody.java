@@ -43,7 +43,8 @@ record ReviewBody(
                 "healthy",
                 "comment",
                 "unchanged",
-                "restores"));
+                "restores",
+                "source"));
         List<SchemaEdit> schemas = body.has("schemas") ? readSchemas(body) : List.of();
         if (!schemas.isEmpty() && !body.has("changes") && !body.has("rollback")) {
             request.requireUnconditional();

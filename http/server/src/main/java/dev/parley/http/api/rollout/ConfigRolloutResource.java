@@ -116,8 +116,16 @@ public final class ConfigRolloutResource implements Resource {
         WriteHeaders companions = WriteHeaders.of(request);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         Begin begin = JsonObject.read(request, content, body -> {
-            body.only(
-                    List.of("changes", "stages", "stop_when", "healthy", "comment", "unchanged", "restores", UNTRIED));
+            body.only(List.of(
+                    "changes",
+                    "stages",
+                    "stop_when",
+                    "healthy",
+                    "comment",
+                    "unchanged",
+                    "restores",
+                    "source",
+                    UNTRIED));
             return new Begin(
                     ReleaseBody.changes(body),
                     ReleaseBody.terms(request, params, body).inStages(Optional.of(RolloutBody.staging(body))));
@@ -129,7 +137,6 @@ public final class ConfigRolloutResource implements Resource {
                 .describe((params.flag(ChangeRequests.DRY_RUN) ? "preview" : "start") + " a roll-out of " + values);
         if (ChangeRequests.isDryRun(params)) {
             return ChangeJson.preview(
-                    release,
                     ChangeProblems.orRefuse(request, service.preview(context, release, ChangeRequests.detail(params))));
         }
         request.trail().quote(begin.terms().comment());

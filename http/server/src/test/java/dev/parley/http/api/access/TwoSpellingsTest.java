@@ -35,7 +35,7 @@ final class TwoSpellingsTest {
     }
 
     private long set(String entry, int value) {
-        return post("config-releases", "{'changes':[" + change(entry, value) + "]}")
+        return post("config-releases?allow=other-spelling", "{'changes':[" + change(entry, value) + "]}")
                 .path("revision")
                 .asLong();
     }
@@ -84,7 +84,7 @@ final class TwoSpellingsTest {
             List<String> changes = values.entrySet().stream()
                     .map(each -> change(each.getKey(), each.getValue()))
                     .toList();
-            long revision = post("config-releases", "{'changes':" + changes + "}")
+            long revision = post("config-releases?allow=other-spelling,stray-path", "{'changes':" + changes + "}")
                     .path("revision")
                     .asLong();
             assertPool(values.get(Collections.max(written)), "");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** How the warnings of a change reach its author, and what they reveal. {@code EffectCheckTest} has the rules. */
+/** How the warnings and the doubts about a change reach its author, and what they reveal. {@code EffectCheckTest} has the rules. */
 final class WarningsTest {
     private static final String ELEMENT = "{'changes':[{'path':'shop/prod/hosts[0]','value':'x'}]}";
 
@@ -55,8 +55,15 @@ final class WarningsTest {
         return response.path("warnings").findValuesAsString("type");
     }
 
+    /** Returns the problem's detail. */
+    private String assertDoubted(String kind, HttpReply reply) {
+        assertEquals("doubtful-change", reply.problem(), reply::body);
+        assertEquals(kind, reply.json().path("allow").asString());
+        return reply.json().path("detail").asString();
+    }
+
     @Test
-    void aUserWhoMayOnlyWriteLearnsOnlyWhatFollowsFromThePath() {
+    void aUserWhoMayOnlyWriteLearnsNothingAndIsRefusedOnlyALoneElement() {
         String writer = server.user("walt", "write config *");
 
         JsonNode plan = post("config-plans", ELEMENT, writer);
@@ -64,43 +71,74 @@ final class WarningsTest {
         assertEquals(
                 "{\"complete\":false,\"reason\":\"permission\",\"prefixes\":[]}",
                 plan.path("checked").toString());
-        assertEquals(List.of(), types(post("config-releases", ELEMENT, writer)));
-        assertEquals(List.of(), types(set("shop/prod/pool", "'many'", writer)));
-        assertEquals(List.of(), types(set("shop//pool", "1", writer)));
-        assertEquals(List.of(), types(set("shop/prdo/pool", "1", writer)));
-        HttpReply deletion = send("DELETE", "config/" + Percent.encode("shop/_base/hosts[1]"), "", writer);
-        assertEquals(204, deletion.status());
-        assertTrue(deletion.header("Parley-Warnings").isEmpty());
-
-        assertEquals(List.of("misses-service"), types(set("/shop/prod/pool", "1", writer)));
-        assertEquals(List.of("misses-service"), types(set("/unknown/prod/pool", "1", writer)));
+        assertEquals(
+                assertDoubted("list-element", send("POST", "config-releases", ELEMENT, writer))
+                        .replace("hosts", "other"),
+                assertDoubted(
+                        "list-element", send("POST", "config-releases", ELEMENT.replace("hosts", "other"), writer)));
+        assertDoubted("list-element", send("DELETE", "config/" + Percent.encode("shop/_base/hosts[1]"), "", writer));
+        assertEquals(List.of(), types(post("config-releases?allow=list-element", ELEMENT, writer)));
+        for (String path :
+                List.of("shop/prod/pool", "shop//pool", "shop/prdo/pool", "/shop/prod/pool", "shop/prod/pages[404]")) {
+            assertEquals(List.of(), types(set(path, "'30'", writer)));
+        }
     }
 
     @Test
     void anInheritedLayerCountsOnlyIfTheCallerMayReadIt() {
         String ofProd = server.user("pam", "read config shop/prod/*", "write config shop/prod/*");
         String ofShop = server.user("sam", "read config shop/*", "write config shop/prod/*");
+        set("shop/_base/open", "true");
+        String flag = "{'changes':[{'path':'shop/prod/open','value':'false'}]}";
 
-        JsonNode partial = post("config-releases?dry_run=true", ELEMENT, ofProd);
-        assertEquals(List.of(), types(partial));
-        assertEquals("permission", partial.at("/checked/reason").asString());
+        assertEquals(
+                "permission",
+                post("config-releases?dry_run=true", flag, ofProd)
+                        .at("/checked/reason")
+                        .asString());
+        assertFalse(assertDoubted("list-element", send("POST", "config-releases", ELEMENT, ofProd))
+                .contains("_base"));
+
+        assertDoubted("spelled-type", send("POST", "config-releases?dry_run=true", flag, ofShop));
+        HttpReply refusal = send("POST", "config-releases", ELEMENT, ofShop);
+        assertTrue(assertDoubted("list-element", refusal).contains("shop/_base/hosts"));
+        assertEquals("shop/prod/hosts", refusal.json().path("meant").asString());
+        assertFalse(refusal.body().contains("beta"));
 
         // The shared layers are empty, and so need no permission.
-        JsonNode whole = post("config-releases?dry_run=true", ELEMENT, ofShop);
-        assertEquals(List.of("drops-values"), types(whole));
         assertEquals(
                 "{\"complete\":true,\"prefixes\":[\"shop/_base/\",\"shop/prod/\"]}",
-                whole.path("checked").toString());
-        assertFalse(whole.toString().contains("beta"));
-
-        assertEquals(List.of(), types(post("config-releases", ELEMENT, ofProd)));
+                post("config-releases?dry_run=true&allow=list-element", ELEMENT, ofShop)
+                        .path("checked")
+                        .toString());
     }
 
     @Test
-    void theDryRunOfARolloutWarnsLikeThatOfARelease() {
-        String rollout = ELEMENT.substring(0, ELEMENT.length() - 1) + ",'stages':[{'percent':100,'for':'1h'}]}";
+    void aConditionOnAnElementOrASpellingStillHolds() {
+        String element = "config/" + Percent.encode("shop/_base/hosts[1]");
+        assertEquals(
+                412,
+                send("PUT", element, "'x'", server.root(), "If-Match: \"1\"").status());
+        assertEquals(
+                "1",
+                send("DELETE", element, "", server.root())
+                        .header("Parley-Deleted")
+                        .orElseThrow());
+        assertEquals(
+                "[\"alpha\"]",
+                send("GET", "config/shop/_base/hosts", "", server.root()).body());
 
-        assertEquals(List.of("drops-values"), types(post("config-rollouts?dry_run=true", rollout, server.root())));
+        String current = "If-Match: \"" + set("shop/prod/POOL", "25").path("revision") + "\"";
+        assertEquals(
+                200,
+                send("PUT", "config/shop/prod/pool", "30", server.root(), current)
+                        .status());
+        assertEquals(
+                412,
+                send("PUT", "config/shop/prod/pool", "40", server.root(), current)
+                        .status());
+        assertEquals(
+                "30", send("GET", "config/shop/prod/POOL", "", server.root()).body());
     }
 
     @Test
@@ -143,10 +181,28 @@ final class WarningsTest {
     }
 
     @Test
-    void theHeaderOfADeletionIsAsciiJson() {
-        set("shop/prod/größe", "{'max':1}");
+    void theReleaseOfARenameBringsBackWhatWasAccepted() {
+        set("application/_base/open", "true");
+        assertEquals(
+                201,
+                send("PUT", "config/shop/prod/open?allow=spelled-type", "'false'", server.root())
+                        .status());
 
-        HttpReply reply = send("DELETE", "config/" + Percent.encode("shop/prod/größe.max"), "", server.root());
+        JsonNode plan = post("config-plans", "{'rename':{'application':'shop','to':'store'}}", server.root());
+        assertEquals("stored", plan.at("/release/source").asString());
+        assertDoubted(
+                "spelled-type",
+                send("POST", "config-releases", "{'changes':" + plan.at("/release/changes") + "}", server.root()));
+        post("config-releases", plan.path("release").toString(), server.root());
+    }
+
+    @Test
+    void theHeaderOfADeletionIsAsciiJson() {
+        set("shop/_base/größe", "1");
+        set("application/prod/größe", "{'max':1}");
+        set("shop/prod/größe", "2");
+
+        HttpReply reply = send("DELETE", "config/" + Percent.encode("shop/prod/größe"), "", server.root());
 
         assertEquals(204, reply.status());
         String header = reply.header("Parley-Warnings").orElseThrow();
@@ -155,7 +211,7 @@ final class WarningsTest {
                 JsonReader.stored(Bytes.utf8(header))
                         .at("/0/message")
                         .asString()
-                        .contains("the entry shop/prod/größe"),
+                        .contains("takes away shop/prod/größe"),
                 header);
         assertTrue(send("DELETE", "config/shop/prod/pool", "", server.root())
                 .header("Parley-Warnings")

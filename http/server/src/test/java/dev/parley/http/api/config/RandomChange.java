@@ -15,7 +15,7 @@ import tools.jackson.databind.node.JsonNodeType;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Random layers, one change of them, and an oracle that says whether the change needs a warning. The oracle knows only what the author meant
+ * Random layers, one change of them, and an oracle that says whether the change must be refused. The oracle knows only what the author meant
  * and what services read, and uses no code of the product.
  *
  * @param entries the whole configuration before the change, by path
@@ -30,16 +30,20 @@ public record RandomChange(
         AS_MEANT,
         LOSES_VALUES,
         GAINS_VALUES,
-        CHANGES_TYPE,
+        LEAVES_GAP,
+        SPELLS_TYPE,
         MISSES_SERVICE,
 
         /** The change involves a boolean that its layer hides, which services cannot show. */
         UNDECIDED;
 
-        public boolean accepts(boolean isWarned) {
-            return this == UNDECIDED || isWarned != (this == AS_MEANT);
+        public boolean accepts(boolean isRefused) {
+            return this == UNDECIDED || isRefused != (this == AS_MEANT);
         }
     }
+
+    /** The kinds with which a request insists on any of these changes, or stores their layers. */
+    public static final String ALLOW = "list-element,spelled-type,stray-path,other-spelling";
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -119,7 +123,16 @@ public record RandomChange(
         random.ints(1 + random.nextInt(3)).forEach(element -> list.add("h" + element));
         return switch (name) {
             case "checkout.enabled" ->
-                pick(random, List.of(flag, flag, flag, JSON.stringNode("false"), number, JSON.nullNode()));
+                pick(
+                        random,
+                        List.of(
+                                flag,
+                                flag,
+                                flag,
+                                JSON.stringNode("false"),
+                                JSON.stringNode("false"),
+                                number,
+                                JSON.nullNode()));
             case "db.pool" -> pick(random, List.of(number, number, number, text, JSON.nullNode()));
             case "hosts" -> list;
             default -> text;
@@ -182,6 +195,13 @@ public record RandomChange(
                 flatten(entry.substring(layer.length()).replace('/', '.'), json, own);
             }
         });
+        if (value.isEmpty() && name.matches("(hosts|sources)\\[.*")) {
+            Optional<Verdict> ofList =
+                    judgeDeletedElement(own, before.get(READERS.get(layer)), after.get(READERS.get(layer)));
+            if (ofList.isPresent()) {
+                return ofList.get();
+            }
+        }
         Map<String, JsonNode> meant = new HashMap<>();
         value.ifPresent(json -> flatten(name, json, meant));
         Map<String, JsonNode> reached = named(after.get(READERS.get(layer)), true);
@@ -198,33 +218,57 @@ public record RandomChange(
                 verdicts.add(Verdict.LOSES_VALUES);
             } else if (value.isPresent() && !present.equals(others)) {
                 verdicts.add(Verdict.GAINS_VALUES); // Only a deletion is meant to uncover inherited values.
+            } else if (isList(former) && !isList(after.get(reader)) && !reached.isEmpty()) {
+                verdicts.add(Verdict.LEAVES_GAP);
             }
         });
         return verdicts.stream().findFirst().orElseGet(() -> judgeType(own, before, after));
     }
 
+    /** Deleting an element moves up the following ones. Empty if the change deletes no whole element. */
+    private Optional<Verdict> judgeDeletedElement(
+            Map<String, JsonNode> own, Map<String, JsonNode> before, Map<String, JsonNode> after) {
+        if (!own.containsKey(name)) {
+            return after.containsKey(name) ? Optional.of(Verdict.MISSES_SERVICE) : Optional.empty();
+        }
+        if (!name.startsWith("hosts") || !own.containsKey("hosts[1]")) {
+            return Optional.empty();
+        }
+        Map<String, JsonNode> rest = new TreeMap<>(before);
+        rest.remove(name);
+        Map<String, JsonNode> expected = new TreeMap<>();
+        int[] next = {0};
+        rest.forEach((each, json) -> expected.put(each.startsWith("hosts[") ? "hosts[" + next[0]++ + "]" : each, json));
+        return Optional.of(expected.equals(after) ? Verdict.AS_MEANT : Verdict.LEAVES_GAP);
+    }
+
+    /** Whether the values have elements of the changed list, and those run from 0 without a gap. */
+    private boolean isList(Map<String, JsonNode> values) {
+        String start = name.substring(0, name.indexOf('[') + 1);
+        List<String> indexes = values.keySet().stream()
+                .filter(each -> !start.isEmpty() && each.startsWith(start))
+                .map(each -> each.substring(start.length(), each.indexOf(']')))
+                .distinct()
+                .toList();
+        return !indexes.isEmpty() && indexes.stream().allMatch(index -> Integer.parseInt(index) < indexes.size());
+    }
+
+    /** Any other change of a type is what its author meant. */
     private Verdict judgeType(
             Map<String, JsonNode> own,
             Map<String, Map<String, JsonNode>> before,
             Map<String, Map<String, JsonNode>> after) {
-        JsonNodeType type = value.map(JsonNode::getNodeType).orElse(JsonNodeType.NULL);
-        if (type == JsonNodeType.NULL) {
+        if (!value.equals(Optional.of(JSON.stringNode("false")))) {
             return Verdict.AS_MEANT;
         }
         JsonNode former = own.get(name);
-        if (former == null) {
-            boolean replacesBoolean = before.keySet().stream()
-                    .anyMatch(reader -> typeIn(before.get(reader)) == JsonNodeType.BOOLEAN
-                            && typeIn(after.get(reader)) != JsonNodeType.BOOLEAN);
-            return replacesBoolean ? Verdict.CHANGES_TYPE : Verdict.AS_MEANT;
+        if (former != null) {
+            return former.isNull() ? Verdict.UNDECIDED : former.isBoolean() ? Verdict.SPELLS_TYPE : Verdict.AS_MEANT;
         }
-        if (former.getNodeType() == type) {
-            return Verdict.AS_MEANT;
-        }
-        if (name.equals("checkout.enabled") && former.isNull() != (type == JsonNodeType.BOOLEAN)) {
-            return Verdict.UNDECIDED;
-        }
-        return former.isNull() ? Verdict.AS_MEANT : Verdict.CHANGES_TYPE;
+        boolean replacesBoolean = before.keySet().stream()
+                .anyMatch(reader -> typeIn(before.get(reader)) == JsonNodeType.BOOLEAN
+                        && typeIn(after.get(reader)) != JsonNodeType.BOOLEAN);
+        return replacesBoolean ? Verdict.SPELLS_TYPE : Verdict.AS_MEANT;
     }
 
     private JsonNodeType typeIn(Map<String, JsonNode> values) {

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config.release;
 
+import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.config.files.Obstacle;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -134,8 +135,13 @@ public abstract class PlannedCommand extends ChangingCommand {
         return json;
     }
 
-    protected NodeAnswer send(String url, ObjectNode body) {
-        return post(url, body);
+    /** Where the values of the release come from, which the node cannot tell once the plan has become a release. */
+    ChangeSource source() {
+        return ChangeSource.STORED;
+    }
+
+    NodeAnswer send(String url, ObjectNode body) {
+        return post(url, body, source());
     }
 
     protected static void requireApplication(String name) {

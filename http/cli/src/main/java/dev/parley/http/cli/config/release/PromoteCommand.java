@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config.release;
 
+import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.UnsealOption;
@@ -87,5 +88,10 @@ public final class PromoteCommand extends PlannedCommand {
                     ExitCode.USAGE,
                     "name the values to promote, or add --all; to see which values differ, add --all --plan");
         }
+    }
+
+    @Override
+    ChangeSource source() {
+        return ChangeSource.FILES;
     }
 }

@@ -26,8 +26,8 @@ abstract class RevertingCommand extends PlannedCommand {
     private UnsealOption unseal = new UnsealOption();
 
     @Override
-    protected final NodeAnswer send(String url, ObjectNode body) {
-        return unseal.send(url, attempt -> post(attempt, body));
+    final NodeAnswer send(String url, ObjectNode body) {
+        return unseal.send(url, attempt -> super.send(attempt, body));
     }
 
     /** Whoever goes back must know what still moves forward. */

@@ -3,6 +3,7 @@ package dev.parley.http.cli.shared.client;
 import dev.parley.client.failover.ChangeFeed;
 import dev.parley.client.failover.RequestFailure;
 import dev.parley.client.failover.RequestTimeouts;
+import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.output.WaitNotice;
@@ -49,6 +50,16 @@ public abstract class AskingCommand extends PrintingCommand {
     /** @param path encoded already; @throws CommandFailure as {@link Endpoint#ask} */
     public final NodeAnswer post(String path, ObjectNode body) {
         return ask("POST", path, body.toString().getBytes(StandardCharsets.UTF_8), JSON);
+    }
+
+    /** As {@link #post(String, ObjectNode)}, for a change of the configuration whose values come from this source. */
+    public final NodeAnswer post(String path, ObjectNode body, ChangeSource source) {
+        return ask("POST", path, body.toString().getBytes(StandardCharsets.UTF_8), jsonFrom(source));
+    }
+
+    /** The headers for such a change. */
+    public static Map<String, String> jsonFrom(ChangeSource source) {
+        return Map.of("Content-Type", "application/json", "Parley-Source", source.text());
     }
 
     /** Sends a POST without a body. The path must be encoded already. */

@@ -17,8 +17,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class StrictOption {
     @Option(
             names = "--strict",
-            description = "Change nothing if the change would drop values, change a type, miss its service or be"
-                    + " misread by Spring, or if that cannot be checked.")
+            description =
+                    "Change nothing if the change cannot be checked, or if it gets a warning that it changes a type,"
+                            + " may miss its service or would be misread by Spring.")
     private boolean isGiven;
 
     public boolean isGiven() {

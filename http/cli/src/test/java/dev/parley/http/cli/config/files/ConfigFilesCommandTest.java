@@ -250,10 +250,10 @@ final class ConfigFilesCommandTest {
     void textThatCannotKeepTheStoredTypeGetsAWarning() throws IOException {
         server.put("/v1/config/a/_base/debug", "true");
 
-        assertTrue(config("apply", write("a.env", "DEBUG=no")).err().contains("a/_base/debug"));
+        assertTrue(config("apply", write("a.env", "DEBUG=auto")).err().contains("a/_base/debug"));
 
         server.put("/v1/config/flags/debug", "true");
-        assertTrue(config("apply", write("a.env", "DEBUG=no"), "--to", "flags/")
+        assertTrue(config("apply", write("a.env", "DEBUG=auto"), "--to", "flags/")
                 .err()
                 .contains("a.env: debug becomes a string"));
     }

@@ -56,12 +56,13 @@ final class ProtectionCommandsTest {
     }
 
     @Test
-    void aNewNameThatResemblesAReadableOneGetsAWarning() throws IOException {
-        assertContains("environment: prdo (did you mean prod?)", notes("dev", "config set orders/prdo/pool 1"));
+    void aNewNameThatResemblesAReadableOneIsRefusedOrGetsAWarning() throws IOException {
+        node.run("dev", "config set orders/prdo/pool 1").assertFails(ExitCode.FAILED, "Did you mean orders/prod/pool?");
+        assertEquals("", notes("dev", "config set orders/prdo/pool 1 --allow stray-path"));
         assertEquals("", notes("dev", "config set orders/prdo/size 1"));
 
         String warning = "warning: the change creates a new service: ordrs (did you mean orders?)";
-        CommandRun request = node.run("dev", "config set ordrs/prod/pool 1 --review");
+        CommandRun request = node.run("dev", "config set ordrs/prod/size 1 --review");
         String review = request.output().strip();
         assertContains(warning, request.errors());
         assertContains(warning, node.output("lead", "config review show " + review));

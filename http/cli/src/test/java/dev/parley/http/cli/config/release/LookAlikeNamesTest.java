@@ -69,7 +69,10 @@ final class LookAlikeNamesTest {
         assertEquals(
                 2,
                 node.server()
-                                .put("/v1/config/" + path.replace("+", "%2B"), "" + value, node.header("admin"))
+                                .put(
+                                        "/v1/config/" + path.replace("+", "%2B") + "?allow=other-spelling",
+                                        "" + value,
+                                        node.header("admin"))
                                 .status()
                         / 100);
     }

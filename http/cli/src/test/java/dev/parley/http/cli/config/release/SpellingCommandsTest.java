@@ -84,7 +84,11 @@ final class SpellingCommandsTest {
     @Test
     void twoVariablesThatDifferOnlyInCaseKeepTheirTwoValuesInAPromotion() throws IOException {
         for (String entry : List.of("test/http_proxy 1", "test/HTTP_PROXY 2", "live/HTTP_PROXY 3")) {
-            node.server().put("/v1/config/shop/" + entry.split(" ")[0], entry.split(" ")[1], node.header("dev"));
+            node.server()
+                    .put(
+                            "/v1/config/shop/" + entry.split(" ")[0] + "?allow=other-spelling",
+                            entry.split(" ")[1],
+                            node.header("dev"));
         }
 
         admin(PROMOTE + "--all");
@@ -94,7 +98,7 @@ final class SpellingCommandsTest {
     @Test
     void aSourceThatGivesOneNameTwoValuesIsNotCopiedAsAWhole() throws IOException {
         admin("config set shop/test/DB_POOL 1");
-        node.server().put("/v1/config/shop/test/db/pool", "2", node.header("dev"));
+        node.server().put("/v1/config/shop/test/db/pool?allow=other-spelling", "2", node.header("dev"));
 
         node.run("dev", PROMOTE + "--all").assertFails(ExitCode.FAILED, "Promote only one of them");
         admin(PROMOTE + "db.pool");
@@ -133,15 +137,17 @@ final class SpellingCommandsTest {
         /v1/config-releases | ''
         /v1/config-rollouts | ,"stages":[{"percent":5,"for":"1h"}]
         """)
-    void aRequestStoresOnlyWhatItNamesAndWarns(String url, String stages) throws IOException {
+    void aRequestThatInsistsStoresOnlyWhatItNamesAndWarns(String url, String stages) throws IOException {
         admin("config set shop/live/DB_POOL 50");
         String body = "{\"changes\":[{\"path\":\"shop/live/db.pool\",\"value\":5}]" + stages + "}";
 
         for (JsonNode response : List.of(
                 node.server()
-                        .put("/v1/config/shop/live/db/pool", "5", node.header("dev"))
+                        .put("/v1/config/shop/live/db/pool?allow=other-spelling", "5", node.header("dev"))
                         .json(),
-                node.server().post(url, body, node.header("dev")).json())) {
+                node.server()
+                        .post(url + "?allow=other-spelling", body, node.header("dev"))
+                        .json())) {
             assertTrue(response.at("/warnings/0/message").asString().contains("shop/live/DB_POOL"), response::toString);
         }
         assertEquals("50", admin("config get shop/live/DB_POOL"));

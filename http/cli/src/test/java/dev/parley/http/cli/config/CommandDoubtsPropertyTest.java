@@ -3,6 +3,9 @@ package dev.parley.http.cli.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.client.ClusterConfig;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.ParleyException;
 import dev.parley.coordination.config.layer.LineForms;
 import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.http.api.config.RandomChange;
@@ -18,13 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.BooleanNode;
@@ -32,9 +36,9 @@ import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Over random layers, a command gives a service exactly the intended change and stays quiet, or it warns. */
+/** Over random layers, a command or the Java client gives a service exactly the intended change, or is refused until it insists. */
 @Tag("slow")
-final class CommandWarningsPropertyTest {
+final class CommandDoubtsPropertyTest {
     private static final int SEEDS = 15;
     private static final List<String> LAYERS = List.of("application/_base/", "shop/_base/", "shop/prod/");
 
@@ -64,7 +68,7 @@ final class CommandWarningsPropertyTest {
 
     @ParameterizedTest
     @EnumSource
-    void aChangeHasItsIntendedEffectOrAWarning(Way way) throws IOException {
+    void aChangeHasItsIntendedEffectOrIsRefused(Way way) throws IOException {
         int exact = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = new Random(new Random(seed * 31L + way.ordinal()).nextLong());
@@ -84,62 +88,79 @@ final class CommandWarningsPropertyTest {
             intended.put(name, value);
 
             String line = command(way, random, name, value);
-            List<String> doubts = make(line);
+            boolean isRefused = make(line);
 
             Map<String, String> after = asProgramsSee(served());
             boolean isExact = after.equals(asProgramsSee(intended));
-            assertEquals(isExact, doubts.isEmpty(), "seed " + seed + ": " + layers + "\n" + line + doubts + after);
+            assertEquals(isExact, !isRefused, "seed " + seed + ": " + layers + "\n" + line + after);
             exact += isExact ? 1 : 0;
         }
         assertTrue(exact >= SEEDS / 5, "only " + exact + " changes had their intended effect");
     }
 
     /** These changes also delete, alter types, and go to shared layers. */
-    @Test
-    void aChangeOfAnyLayerHasItsIntendedEffectOrAWarning() {
-        var random = new Random(1);
-        for (int step = 0; step < 4 * SEEDS; step++) {
-            RandomChange change = RandomChange.of(random);
-            if (change.path().endsWith(" ")) {
-                continue; // A test's command line cannot express such an argument.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aChangeOfAnyLayerHasItsIntendedEffectOrIsRefused(boolean usesClient) {
+        var random = new Random(usesClient ? 2 : 1);
+        try (ParleyClient client = ParleyClient.of("http://127.0.0.1:" + server.port())) {
+            for (int step = 0; step < 4 * SEEDS; step++) {
+                RandomChange change = RandomChange.of(random);
+                if (!usesClient && change.path().endsWith(" ")) {
+                    continue; // A test's command line cannot express such an argument.
+                }
+                store(change.setUp(server.get("/v1/config").json().propertyNames()));
+                var before = RandomChange.read(target -> server.get(target).json());
+
+                boolean isRefused = usesClient
+                        ? make(client.config(), change)
+                        : make(change.value()
+                                .map(value -> "config set " + change.path() + " " + value)
+                                .orElse("config delete --yes " + change.path()));
+
+                var verdict = change.judge(
+                        before, RandomChange.read(target -> server.get(target).json()));
+                assertTrue(verdict.accepts(isRefused), "step " + step + ": " + verdict + change);
             }
-            ObjectNode setUp = change.setUp(server.get("/v1/config").json().propertyNames());
-            assertEquals(
-                    200, server.post("/v1/config-releases", setUp.toString()).status());
-            var before = RandomChange.read(target -> server.get(target).json());
-
-            List<String> doubts = make(change.value()
-                    .map(value -> "config set " + change.path() + " " + value)
-                    .orElse("config delete " + change.path()));
-
-            var verdict = change.judge(
-                    before, RandomChange.read(target -> server.get(target).json()));
-            assertTrue(verdict.accepts(!doubts.isEmpty()), "step " + step + ": " + verdict + doubts + change);
         }
     }
 
-    /** Makes a change with {@code --strict}, or else without it, and returns the warnings for which the option refused it. */
-    private List<String> make(String line) {
+    /** Makes a change, if need be by insisting, and returns whether it was refused at first. */
+    private boolean make(ClusterConfig config, RandomChange change) {
         JsonNode stored = server.get("/v1/config").json();
-        CommandRun run = run(line + " --strict");
-        List<String> doubts = List.of();
-        if (run.exitCode() != ExitCode.OK) {
-            run.assertFails(ExitCode.FAILED, "--strict refuses");
+        Consumer<ClusterConfig> write = view -> change.value()
+                .ifPresentOrElse(value -> view.setClusterWide(change.path(), value), () -> view.delete(change.path()));
+        try {
+            write.accept(config);
+            return false;
+        } catch (ParleyException refusal) {
+            assertEquals(stored, server.get("/v1/config").json());
+            write.accept(config.allowing(refusal.doubt().orElseThrow(() -> refusal), RandomChange.ALLOW));
+            return true;
+        }
+    }
+
+    private boolean make(String line) {
+        JsonNode stored = server.get("/v1/config").json();
+        CommandRun run = run(line);
+        boolean isRefused = run.exitCode() != ExitCode.OK;
+        if (isRefused) {
+            run.assertFails(ExitCode.FAILED, "To make the change anyway, add --allow ");
             assertEquals(stored, server.get("/v1/config").json(), line);
-            doubts = run.errors()
-                    .lines()
-                    .dropWhile(text -> !text.contains("--strict refuses"))
-                    .skip(1)
-                    .toList();
-            run = run(line);
-            for (String doubt : doubts) {
-                run.assertFails(ExitCode.OK, "warning: " + doubt.strip());
-            }
+            run = run(line + " --allow " + RandomChange.ALLOW);
         }
+        String output = run.output();
         if (line.startsWith("config rollout")) {
-            run("config rollout finish " + run.output().strip()).output();
+            run("config rollout finish " + output.strip()).output();
         }
-        return doubts;
+        return isRefused;
+    }
+
+    private void store(ObjectNode release) {
+        assertEquals(
+                200,
+                server.post("/v1/config-releases?allow=" + RandomChange.ALLOW, release.toString())
+                        .status());
     }
 
     private CommandRun run(String line) {
@@ -154,11 +175,15 @@ final class CommandWarningsPropertyTest {
             case SET -> "config set " + entry;
             case ROLLOUT -> "config rollout start --stage 1:1h " + entry;
             case PROMOTE -> {
-                run("config set shop/staging/" + name + " " + value).output();
+                run("config set --allow spelled-type shop/staging/" + name + " " + value)
+                        .output();
                 yield "config promote shop --from staging --to prod " + name;
             }
             case YAML -> apply("a.yml", name.replace(".", ":\n  ") + ": " + value);
-            case PROPERTIES -> apply("a.properties", name + "=" + value.asString(""));
+            case PROPERTIES ->
+                apply(
+                        "a.properties",
+                        name + "=" + (value.isBoolean() ? value.asBoolean() ? "on" : "off" : value.asString("")));
             case ENV -> apply("a.env", LineForms.variableName(name) + "=" + value.asString(""));
         };
     }
@@ -203,13 +228,12 @@ final class CommandWarningsPropertyTest {
                 .put("path", path)
                 .put("delete", true));
         if (!changes.isEmpty()) {
-            assertEquals(
-                    200, server.post("/v1/config-releases", release.toString()).status());
+            store(release);
         }
         changes.removeAll();
         entries.forEachEntry(
                 (path, value) -> changes.addObject().put("path", path).set("value", value));
-        assertEquals(200, server.post("/v1/config-releases", release.toString()).status());
+        store(release);
         return entries.toString();
     }
 
