@@ -90,7 +90,9 @@ repository() {
     --server.address=127.0.0.1 --server.port=$((port + 1)) --spring.cloud.config.server.native.search-locations="file:$repository/" \
     --spring.cloud.config.server.encrypt.enabled=false >"$logs/reference.log" 2>&1 &
 
-  "$parley" config apply "$repository" ${profiles:+--env "$profiles"} >"$logs/apply.log" 2>&1
+  # The comparison is to show what doubtful files become, too.
+  "$parley" config apply "$repository" ${profiles:+--env "$profiles"} \
+    --allow encrypted-value,misread-value,skipped-document,profile-group >"$logs/apply.log" 2>&1
   before=$(last_change)
   "$parley" config apply "$repository" ${profiles:+--env "$profiles"} >"$logs/second-apply.log" 2>&1
   expect 'last change after a second apply' "$before" "$(last_change)"
@@ -113,7 +115,9 @@ binding() {
   build_starter
   path=$(class_path RandomFiles client "$older_boot")
   "${small_java[@]}" -cp "$path" RandomFiles "$logs/files" "${SEEDS:-96}"
-  "$parley" config apply "$logs/files" --env prod,extra --allow list-element,spelled-type >"$logs/apply.log" 2>&1
+  "$parley" config apply "$logs/files" --env prod,extra --allow list-element,spelled-type,profile-group >"$logs/apply.log" 2>&1
+  # A plan without changes warns of the groups that were allowed.
+  "$parley" config plan "$logs/files" --env prod,extra 2>&1 | grep 'does not follow' >>"$logs/apply.log" || true
   for boot in "${boots[@]}"; do
     if [ "$boot" = "$older_boot" ]; then
       path=$(class_path BoundValues client "$boot")

@@ -3,14 +3,17 @@ package dev.parley.http.cli.config.files;
 import dev.parley.coordination.config.edit.EntryPaths;
 import dev.parley.coordination.config.edit.FileValue;
 import dev.parley.coordination.config.layer.PropertyNames;
+import dev.parley.http.cli.config.files.format.Conversion;
 import dev.parley.http.cli.config.files.format.Diagnostics;
 import dev.parley.store.data.TextEncoding;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -22,12 +25,20 @@ record FileDocument(ConfigFile file, List<FileValue> values) {
     /** Every path repeats the keys above it, so a small file with long keys could otherwise fill the heap. */
     private static final int PATH_CHARS_MAX = 16 << 20;
 
-    static List<FileDocument> allOf(ConfigFile file, Diagnostics diagnostics) {
+    static List<FileDocument> allOf(ConfigFile file, FileNotes notes, Consumer<String> warnings) {
+        Map<Integer, Map<String, Conversion>> conversions = new HashMap<>();
+        var diagnostics = new Diagnostics(file.name(), warnings, conversion -> conversions
+                .computeIfAbsent(conversion.document(), absent -> new HashMap<>())
+                .put(conversion.name(), conversion));
         List<FileDocument> documents = new ArrayList<>();
         Flattener flattener = new Flattener(file, diagnostics);
         for (ObjectNode parsed : file.format().parse(file.content(), file.expandsVariables(), diagnostics)) {
             List<FileValue> values = new ArrayList<>();
             flattener.addMembers("", parsed, values);
+            Map<String, Conversion> own = conversions.get(documents.size());
+            if (own != null) {
+                notes.addConversions(values, own);
+            }
             documents.add(new FileDocument(file, values));
         }
         return documents;
@@ -102,14 +113,6 @@ record FileDocument(ConfigFile file, List<FileValue> values) {
         private void check(String path, String json) {
             if (!TextEncoding.isWellFormed(path) || !TextEncoding.isWellFormed(json)) {
                 throw diagnostics.error(path + " contains half of a surrogate pair, which is not a Unicode character");
-            }
-            if (json.contains("\"ENC[AES256_GCM,")) {
-                diagnostics.warn(
-                        "the file is encrypted with sops, and Parley does not decrypt it; pipe it through sops -d");
-            }
-            if (json.contains("\"{cipher}")) {
-                diagnostics.warn(path + " is encrypted for Spring Cloud Config, and Parley serves it without decrypting"
-                        + " it; replace it with the output of parley config seal");
             }
         }
     }

@@ -1,7 +1,6 @@
 package dev.parley.http.cli.config.files;
 
 import dev.parley.coordination.config.layer.LayerNames;
-import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.cli.config.files.SpringDocuments.Active;
 import dev.parley.http.cli.config.files.format.Diagnostics;
 import dev.parley.http.node.config.ConfigException;
@@ -46,8 +45,6 @@ public final class FileLayers {
                 .sorted(WEAKEST_FIRST)
                 .toList();
         requireOrder(assigned);
-        warnOfUnlistedProfiles(assigned, documents.profiles(), warnings);
-        assigned.forEach(each -> warnOfMissingOption(each, documents.profiles(), warnings));
         Map<String, FileLayer> layers = new TreeMap<>();
         assigned.stream()
                 .collect(Collectors.groupingBy(Assigned::application, LinkedHashMap::new, Collectors.toList()))
@@ -58,8 +55,6 @@ public final class FileLayers {
                         profile -> layers.computeIfAbsent(LayerNames.prefix(application, profile), FileLayer::new)));
         layers.values().forEach(layer -> layer.dropDuplicateNames(warnings));
         layers.values().forEach(layer -> layer.overrideOtherSpellings(warnings));
-        layers.values().forEach(layer -> warnOfSharedName(layer, warnings));
-        UnexpandedReferences.in(layers.values()).forEach(warnings);
         return List.copyOf(layers.values());
     }
 
@@ -76,8 +71,11 @@ public final class FileLayers {
             if (active.profiles().isEmpty()) {
                 layer.add(active.document().file(), active.document().values());
             } else {
-                diagnostics.warn("the document for the environment " + String.join(", ", active.profiles())
-                        + " is left out, because --to names a single prefix");
+                documents.skip(
+                        file,
+                        "it is for the environment " + PlanReport.shown(String.join(", ", active.profiles()))
+                                + ", and --to names a single prefix",
+                        "use --service instead of --to");
             }
         }
         if (!prefix.isEmpty()
@@ -86,23 +84,7 @@ public final class FileLayers {
             diagnostics.warn("the file's keys repeat the prefix " + prefix
                     + "; export with --relative, or apply it with --to /");
         }
-        warnOfSharedName(layer, warnings);
-        UnexpandedReferences.in(List.of(layer)).forEach(warnings);
         return layer;
-    }
-
-    /** Every Spring Boot service has an application.yml of its own, but here that file name means the layer of all applications. */
-    private static void warnOfSharedName(FileLayer layer, Consumer<String> warnings) {
-        if (!LayerNames.isLayer(layer.prefix())
-                || !LayerNames.applicationOf(layer.prefix()).equals(LayerNames.SHARED)) {
-            return;
-        }
-        layer.values().values().stream()
-                .filter(value -> PropertyNames.of(value.path()).equals("spring.application.name"))
-                .forEach(value -> warnings.accept(value.file().name() + " sets spring.application.name in "
-                        + layer.prefix()
-                        + ", which all services share; if the file belongs to one service, name that"
-                        + " service with --service"));
     }
 
     private static Assigned assign(ConfigFile file, List<String> profiles) {
@@ -124,43 +106,6 @@ public final class FileLayers {
                                 : "if their directories are named after environments or services,"
                                         + " pass the parent directory with --folders env or --folders service"));
             }
-        }
-    }
-
-    private static void warnOfUnlistedProfiles(List<Assigned> files, List<String> profiles, Consumer<String> warnings) {
-        Set<String> applications = files.stream().map(Assigned::application).collect(Collectors.toSet());
-        for (Assigned file : files) {
-            if (file.file().scope().application().isPresent()) {
-                continue;
-            }
-            String name = file.application();
-            for (int at = name.length() - 2; at > 0; at--) {
-                String other = name.substring(0, at);
-                String suffix = name.substring(at + 1);
-                if ("-.".indexOf(name.charAt(at)) >= 0
-                        && (applications.contains(other)
-                                || other.equals(LayerNames.SHARED)
-                                || profiles.stream().anyMatch(suffix::equalsIgnoreCase))) {
-                    warnings.accept(file.file().name() + " is read as the service " + name + "; if " + suffix
-                            + " is an environment of " + other + ", add it to --env");
-                    break;
-                }
-            }
-        }
-    }
-
-    private static void warnOfMissingOption(Assigned assigned, List<String> profiles, Consumer<String> warnings) {
-        ConfigFile file = assigned.file();
-        String application = assigned.application();
-        if (file.scope().application().isEmpty()
-                && (UNLIKELY_APPLICATION.matcher(application).matches() || profiles.contains(application))) {
-            warnings.accept(file.name() + " is read as the service " + application
-                    + "; to choose another service, add --service");
-        }
-        String folder = String.valueOf(file.directory().getFileName());
-        if (!assigned.isProfileFile() && file.scope().profile().isEmpty() && profiles.contains(folder)) {
-            warnings.accept(file.name() + " applies to every environment; if it is meant for " + folder
-                    + " only, pass the parent directory with --folders env");
         }
     }
 

@@ -80,7 +80,7 @@ final class FileOptions {
     @Option(
             names = "--skip-documents",
             description =
-                    "Skip Spring documents with an unsupported profile expression, such as !prod, instead of failing.")
+                    "Skip the Spring documents that no layer can hold, such as one for !prod, instead of failing.")
     boolean skipDocuments;
 
     @Option(
@@ -108,6 +108,13 @@ final class FileOptions {
 
     private ExportManifest manifest = ExportManifest.empty();
 
+    private FileNotes notes = new FileNotes();
+
+    /** What the parsers have noticed in the files that were read. */
+    FileNotes notes() {
+        return notes;
+    }
+
     /** Empty unless the files that were read belong to an export. */
     ExportManifest manifest() {
         return manifest;
@@ -134,6 +141,7 @@ final class FileOptions {
                 .map(file -> expand ? file.expanded() : file)
                 .toList();
         SpringDocuments documents = new SpringDocuments(known, skipDocuments, loader, warnings);
+        notes = documents.notes();
         if (to.isEmpty() || files.isEmpty()) {
             FileSet all = manifest.complete(FileSet.of(files, finder.skipped(), documents, warnings));
             if (application.isEmpty()

@@ -9,6 +9,7 @@ import dev.parley.http.cli.shared.client.OwnPermissions;
 import dev.parley.http.cli.shared.client.PasswordRefusal;
 import dev.parley.http.cli.shared.client.StrictOption;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import dev.parley.store.view.ApplicationSchemas;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,7 @@ abstract class FilesCommand extends ChangingCommand {
     private final List<String> doubts = new ArrayList<>();
 
     private List<String> skipped = List.of();
+    private FileDoubts fileDoubts = new FileDoubts();
     private PlanEffect effect = PlanEffect.UNKNOWN;
 
     /** The revision of the first answer, at which all other layers are read. */
@@ -75,6 +77,7 @@ abstract class FilesCommand extends ChangingCommand {
                 this::readEntries,
                 prefix -> permissions.include("read config " + prefix + "*"),
                 files.layers().size() + files.schemas().size());
+        var check = new FileCheck(files, options, stored, this::warn);
         if (!options.manifest().secrets().isEmpty()) {
             for (FileLayer layer : files.layers()) {
                 Map<String, JsonNode> entries = stored.below(layer.prefix());
@@ -82,10 +85,11 @@ abstract class FilesCommand extends ChangingCommand {
             }
         }
         sealPasswords(files.layers(), stored);
-        List<FileDiff> diffs = new ArrayList<>(advisingSeal(() -> compare(files.layers(), stored)));
+        List<FileDiff> diffs = new ArrayList<>(advisingSeal(() -> compareOrBlameFormat(files.layers(), stored, check)));
         diffs.forEach(diff -> diff.warnOfLostTypes(this::warnOfChange));
         boolean hasLayers = options.to.isEmpty() || !files.applications().isEmpty();
         List<String> storedLayers = hasLayers ? storedPrefixes() : List.of();
+        fileDoubts = check.of(diffs, storedLayers);
         if (options.to.isEmpty()) {
             diffs.addAll(pruneOrListUnfilled(files, stored, storedLayers));
         }
@@ -100,6 +104,7 @@ abstract class FilesCommand extends ChangingCommand {
                 PrefixSchemas.changes(this, options.manifest().schemas()),
                 revision.orElseThrow());
         if (!plan.hasChanges()) {
+            fileDoubts.standing().forEach(this::warn);
             PlanSecrets.warnings(files.layers().stream().flatMap(layer -> layer.values().values().stream()))
                     .forEach(this::warn);
             files.layers().forEach(layer -> SpringWarnings.standingIn(layer).forEach(this::warn));
@@ -133,6 +138,17 @@ abstract class FilesCommand extends ChangingCommand {
                     ? PasswordRefusal.advised(
                             failure, "To seal the passwords of the files on their way in, add --seal.")
                     : failure;
+        }
+    }
+
+    private List<FileDiff> compareOrBlameFormat(List<FileLayer> layers, StoredEntries stored, FileCheck check) {
+        try {
+            return compare(layers, stored);
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() == ExitCode.FAILED && (failure.status() == 0 || failure.status() == 409)) {
+                check.ofFormats().require(allow);
+            }
+            throw failure;
         }
     }
 
@@ -258,6 +274,7 @@ abstract class FilesCommand extends ChangingCommand {
      * @param stages empty to check the changes as a release
      */
     final void dryRun(FilePlan plan, long since, ArrayNode stages) {
+        fileDoubts.require(allow);
         PlanEffect.renamedVariables(plan).forEach(this::warn);
         ObjectNode release = plan.release(since);
         if (!stages.isEmpty()) {

@@ -54,6 +54,7 @@ final class SpringDocuments {
     private final boolean skipsDocuments;
     private final Imports imports;
     private final Consumer<String> warnings;
+    private final FileNotes notes = new FileNotes();
     private long values;
 
     /** @param skipsDocuments whether a document that no layer can hold is left out rather than refused */
@@ -66,6 +67,22 @@ final class SpringDocuments {
 
     static SpringDocuments withoutImports(List<String> profiles, Consumer<String> warnings) {
         return new SpringDocuments(profiles, false, (importer, location, format) -> Optional.empty(), warnings);
+    }
+
+    FileNotes notes() {
+        return notes;
+    }
+
+    /** Notes that a document of the file is left out. That is doubtful unless the user has asked for it. */
+    void skip(ConfigFile file, String cause, String remedy) {
+        if (skipsDocuments) {
+            diagnostics(file).warn("a document is left out, because " + cause);
+        } else {
+            notes.addSkippedDocument(
+                    file,
+                    file.name() + ": a document would be left out, because " + cause + "; " + remedy
+                            + ", or leave it out with --skip-documents");
+        }
     }
 
     /** The profiles that file names may end in. */
@@ -103,7 +120,7 @@ final class SpringDocuments {
     }
 
     private List<Active> activeDocuments(ConfigFile file, Context context) {
-        List<Active> documents = FileDocument.allOf(file, diagnostics(file)).stream()
+        List<Active> documents = FileDocument.allOf(file, notes, warnings).stream()
                 .flatMap(document -> activate(document, context).stream())
                 .toList();
         for (Active active : documents) {
@@ -123,9 +140,10 @@ final class SpringDocuments {
             return Optional.of(unconditional);
         }
         if (!document.valuesOf(ON_PLATFORM).isEmpty()) {
-            diagnostics(document.file())
-                    .warn("a document with " + ON_PLATFORM
-                            + " is left out, because a layer cannot depend on the cloud platform");
+            skip(
+                    document.file(),
+                    "a layer cannot depend on the cloud platform, as " + ON_PLATFORM + " does",
+                    "give the document a profile instead");
             return Optional.empty();
         }
         boolean isLegacy = !document.listOf(LEGACY_PROFILES).stream().allMatch(String::isEmpty);

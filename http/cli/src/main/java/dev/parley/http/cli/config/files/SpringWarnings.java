@@ -1,37 +1,27 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.coordination.config.edit.EntryPaths;
 import dev.parley.coordination.config.edit.FileValue;
 import dev.parley.coordination.config.edit.LayerDiff;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.NumberKeys;
 import dev.parley.coordination.config.layer.PropertyNames;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
  * Warns where Spring would get something else from one layer than from the layer's files. Only a file shows that Spring may be a reader, so
- * a node cannot give these warnings. They name paths and environments, never other values.
+ * a node cannot give these warnings. They name paths, never values.
  */
 final class SpringWarnings {
-    private static final Pattern PROFILES = Pattern.compile(
-            "spring\\.profiles\\.(?:include|group(?:\\.([^\\[]+)|\\[([^]]+)]))", Pattern.CASE_INSENSITIVE);
-    private static final String INCLUDE = "";
     private static final int NAMES_SHOWN_MAX = 5;
 
     private enum Kind {
@@ -54,12 +44,6 @@ final class SpringWarnings {
 
     private final Set<String> springFiles;
     private final Map<Subject, Set<String>> paths = new LinkedHashMap<>();
-    private final Set<String> profileWarnings = new LinkedHashSet<>();
-
-    /** The members of each group of profiles, and under {@link #INCLUDE} the included profiles. */
-    private final Map<String, List<String>> groups = new LinkedHashMap<>();
-
-    private final Set<String> checkedGroups = new HashSet<>();
 
     private SpringWarnings(FileLayer layer) {
         springFiles = layer.sources().stream()
@@ -68,10 +52,6 @@ final class SpringWarnings {
                         && !FileLayers.UNLIKELY_APPLICATION.matcher(file.stem()).matches())
                 .map(ConfigFile::name)
                 .collect(Collectors.toSet());
-        for (FileValue value : layer.values().values()) {
-            groupOf(value).ifPresent(group -> groups.computeIfAbsent(group, absent -> new ArrayList<>())
-                    .addAll(profilesIn(value.value())));
-        }
     }
 
     /** The warnings about what the change adds to the stored layer. */
@@ -100,7 +80,6 @@ final class SpringWarnings {
         added.forEach(
                 finding -> paths.computeIfAbsent(new Subject(file, finding.kind()), absent -> new LinkedHashSet<>())
                         .add(finding.path()));
-        groupOf(value).filter(checkedGroups::add).ifPresent(group -> checkGroup(file, group));
     }
 
     private static Set<Finding> findings(String path, JsonNode value) {
@@ -131,62 +110,8 @@ final class SpringWarnings {
         });
     }
 
-    /** The group whose members the value lists, or {@link #INCLUDE}. */
-    private static Optional<String> groupOf(FileValue value) {
-        if (!value.path().regionMatches(true, 0, "spring", 0, "spring".length())) {
-            return Optional.empty();
-        }
-        Matcher setting = PROFILES.matcher(EntryPaths.setting(value.path()));
-        if (!setting.matches()) {
-            return Optional.empty();
-        }
-        return Optional.of(Optional.ofNullable(setting.group(1))
-                .or(() -> Optional.ofNullable(setting.group(2)))
-                .orElse(INCLUDE));
-    }
-
-    private static List<String> profilesIn(JsonNode value) {
-        return (value.isArray() ? value.valueStream() : Stream.of(value))
-                .filter(element -> !element.isNull())
-                .flatMap(element -> Arrays.stream(element.asString("").split(",", -1)))
-                .map(String::strip)
-                .filter(LayerNames::isProfile)
-                .toList();
-    }
-
-    private void checkGroup(String file, String group) {
-        Set<String> profiles = expanded(group);
-        if (profiles.size() == 1) {
-            return;
-        }
-        profiles.remove(INCLUDE);
-        String list = PlanReport.shown(String.join(",", profiles));
-        profileWarnings.add(file + ": Parley does not follow spring.profiles."
-                + (group.equals(INCLUDE)
-                        ? "include; a reader must list " + list + " before its other environments"
-                        : PlanReport.shown("group." + group) + "; a reader of that environment must list " + list));
-    }
-
-    /** The group and its members in Spring's order, in which the members of a nested group follow that group. */
-    private Set<String> expanded(String group) {
-        Set<String> profiles = new LinkedHashSet<>();
-        Deque<String> pending = new ArrayDeque<>(List.of(group));
-        // No reader can list more environments, and the limit bounds the work for a long chain of groups.
-        while (!pending.isEmpty() && profiles.size() <= 2 * LayerNames.PROFILES_MAX) {
-            String profile = pending.pop();
-            if (profiles.add(profile)) {
-                groups.getOrDefault(profile, List.of()).stream()
-                        .limit(2 * LayerNames.PROFILES_MAX)
-                        .toList()
-                        .reversed()
-                        .forEach(pending::push);
-            }
-        }
-        return profiles;
-    }
-
     private List<String> sentences() {
-        List<String> sentences = new ArrayList<>(profileWarnings);
+        List<String> sentences = new ArrayList<>();
         paths.forEach((subject, found) ->
                 sentences.add(subject.file() + ": " + subject.kind().format.formatted(listed(found))));
         return sentences;

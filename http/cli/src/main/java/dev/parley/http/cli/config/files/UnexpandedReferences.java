@@ -1,19 +1,21 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.LineForms;
 import dev.parley.http.cli.config.files.format.EnvReference;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Finds the references that {@code --expand} does not replace although the files define their names, so that a dotenv library would. A
- * warning names only the key, because what looks like a reference may be part of a password.
+ * Finds the references in env files that stay unexpanded although the files define their names, so that a dotenv library would replace
+ * them. A refusal names only the key, because what looks like a reference may be part of a password.
  */
 final class UnexpandedReferences {
     private record Layer(FileLayer files, String application, String profile, Set<String> keys) {
@@ -40,34 +42,45 @@ final class UnexpandedReferences {
         }
     }
 
-    private UnexpandedReferences() {}
+    private final Map<String, Layer> layers = new HashMap<>();
+    private final Map<String, List<Layer>> layersByKey = new HashMap<>();
 
-    static Set<String> in(Collection<FileLayer> files) {
-        if (files.stream().flatMap(layer -> layer.sources().stream()).noneMatch(UnexpandedReferences::isExpanded)) {
-            return Set.of();
+    UnexpandedReferences(Collection<FileLayer> files) {
+        if (files.stream()
+                .flatMap(layer -> layer.sources().stream())
+                .anyMatch(file -> file.format() == FileFormat.ENV)) {
+            files.forEach(layer -> layers.put(layer.prefix(), Layer.of(layer)));
         }
-        List<Layer> layers = files.stream().map(Layer::of).toList();
-        Map<String, List<Layer>> layersByKey = new HashMap<>();
-        layers.forEach(layer -> layer.keys().forEach(key -> layersByKey
+        layers.values().forEach(layer -> layer.keys().forEach(key -> layersByKey
                 .computeIfAbsent(key, absent -> new ArrayList<>())
                 .add(layer)));
-        Set<String> warnings = new LinkedHashSet<>();
-        for (Layer layer : layers) {
-            layer.files().sources().stream()
-                    .filter(UnexpandedReferences::isExpanded)
-                    .forEach(file -> EnvReference.unexpandedIn(file.name(), file.content()).stream()
-                            .filter(reference -> reference.isSetEarlier()
-                                    || layersByKey.getOrDefault(reference.name(), List.of()).stream()
-                                            .anyMatch(definer -> ignores(reference, layer, definer)))
-                            .forEach(reference -> warnings.add(file.name() + ": " + reference.key()
-                                    + " refers to a name that these files define, but --expand replaces only"
-                                    + " ${NAME}, and only from an earlier line of the same file")));
-        }
-        return warnings;
     }
 
-    private static boolean isExpanded(ConfigFile file) {
-        return file.expandsVariables() && file.format() == FileFormat.ENV;
+    void check(FileChange change, FileDoubts doubts) {
+        ConfigFile file = change.file();
+        Layer layer = layers.get(change.prefix());
+        if (layer == null || file.format() != FileFormat.ENV) {
+            return;
+        }
+        // DB_URL may have been matched to the entry db/url.
+        Set<String> changed = change.scalars().stream()
+                .map(scalar -> LineForms.variableName(scalar.name()))
+                .collect(Collectors.toSet());
+        for (EnvReference reference : EnvReference.unexpandedIn(file.name(), file.content(), file.expandsVariables())) {
+            if (reference.isSetEarlier()
+                    || layersByKey.getOrDefault(reference.name(), List.of()).stream()
+                            .anyMatch(definer -> ignores(reference, layer, definer))) {
+                doubts.add(
+                        Doubt.UNEXPANDED_REFERENCE,
+                        changed.contains(LineForms.variableName(reference.key())),
+                        file.name() + ", line " + reference.line() + ": " + PlanReport.shown(reference.key())
+                                + " refers to a name that the files define, but would not get its value; "
+                                + (file.expandsVariables()
+                                        ? "--expand replaces only ${NAME}, and only"
+                                        : "add --expand, which replaces ${NAME}")
+                                + " from an earlier line of the same file. If it is meant as text, use single quotes");
+            }
+        }
     }
 
     /**

@@ -29,23 +29,6 @@ final class FileLayersTest {
     }
 
     @Test
-    void aSharedLayerThatNamesAnApplicationGetsAWarning() {
-        String named = "spring: {application.name: orders}";
-        layers(file("orders.yml", named), file("application.yml", "log: info"));
-        assertEquals(List.of(), warnings);
-
-        layers(file("application.yml", named));
-        FileLayers.below("application/prod/", file("own.yml", named), warnings::add);
-        assertEquals(
-                List.of(
-                        "application.yml sets spring.application.name in application/_base/",
-                        "own.yml sets spring.application.name in application/prod/"),
-                warnings.stream()
-                        .map(warning -> warning.substring(0, warning.indexOf(',')))
-                        .toList());
-    }
-
-    @Test
     void onlyAListedSuffixIsAProfile() {
         assertEquals(
                 "customers-service/_base/{} orders-dev/_base/{} orders/eu-prod/{} orders/prod/{}",
@@ -54,10 +37,6 @@ final class FileLayersTest {
                         file("orders-prod.YML", ""),
                         file("orders-eu-prod.json", ""),
                         file("orders-dev.toml", "")));
-        assertEquals(
-                List.of(
-                        "orders-dev.toml is read as the service orders-dev; if dev is an environment of orders, add it to --env"),
-                warnings);
     }
 
     @Test
@@ -173,9 +152,6 @@ final class FileLayersTest {
         assertEquals(
                 "{k=\"{cipher}ab\", spring.profiles.active=\"x\"}",
                 layer.entries().toString());
-        assertEquals(2, warnings.size(), warnings::toString);
-        assertTrue(warnings.get(0).contains("k is encrypted for Spring Cloud Config"), warnings::toString);
-        assertTrue(warnings.get(1).contains("the document for the environment dev is left out"), warnings::toString);
     }
 
     @ParameterizedTest

@@ -117,20 +117,13 @@ final class FileOptionsTest {
         assertRefused(line, cause);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        a.json a.Live.json | ./             | if Live is an environment of a
-        a.Live.json        | ./ --env live  | if Live is an environment of a
-        .env .env.live     | ./ --service a | .env.live is not read
-        appsettings.json   | ./             | another service, add --service
-        eu/a.yml           | ./eu --env eu  | a.yml applies to every environment
-        """)
-    void aLikelyMistakeGetsAWarning(String files, String line, String warning) throws IOException {
-        create(files);
+    @Test
+    void aFileOfAnUnlistedEnvironmentGetsAWarning() throws IOException {
+        create(".env .env.live");
 
-        read(line);
+        read("./ --service a");
 
-        assertTrue(warnings.toString().contains(warning), warnings::toString);
+        assertTrue(warnings.toString().contains(".env.live is not read"), warnings::toString);
     }
 
     @Test
@@ -166,19 +159,23 @@ final class FileOptionsTest {
         HOST=a;A='$HOST'           | B="\\$HOST"          |        |
         HOST=a;URL=$HOST;URL=fixed |                      |        |
         """)
-    void anUnexpandedReferenceGetsAWarningIfTheFilesDefineItsName(String base, String prod, String dev, String warned)
+    void anUnexpandedReferenceIsDoubtfulIfTheFilesDefineItsName(String base, String prod, String dev, String warned)
             throws IOException {
         write(".env", base.replace(';', '\n'));
         write(".env.prod", prod == null ? "" : prod.replace(';', '\n'));
         write(".env.dev", dev == null ? "" : dev);
 
-        read("./ --service web --env prod,dev --expand");
+        List<FileLayer> layers =
+                read("./ --service web --env prod,dev --expand").layers();
+        var doubts = new FileDoubts();
+        var references = new UnexpandedReferences(layers);
+        layers.forEach(layer -> layer.sources()
+                .forEach(file -> references.check(new FileChange(layer.prefix(), file, List.of(), false), doubts)));
 
         assertEquals(
                 Stream.ofNullable(warned).toList(),
-                warnings.stream()
-                        .filter(warning -> warning.contains(" refers to "))
-                        .map(warning -> warning.replaceFirst(" refers to a name .*", ""))
+                doubts.standing().stream()
+                        .map(sentence -> sentence.replaceFirst(", line \\d+(.*) refers to a name .*", "$1"))
                         .toList());
     }
 

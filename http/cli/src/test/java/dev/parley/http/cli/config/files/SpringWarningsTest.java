@@ -87,10 +87,6 @@ final class SpringWarningsTest {
         config.json            | {"headers":{},"results":{"-1":1}}              |
         application.yml        | switch: {on: a}                                | the key on stays as written
         application.yml        | switch: {"on": a, true: b}                     |
-        application.yml        | spring.profiles.group: {prod: [db, mq], db: x} | must list prod,db,x,mq
-        application.properties | spring.profiles.group[prod][0]=db              | must list prod,db
-        application.properties | spring.profiles.include=a, b                   | must list a,b before
-        application.yml        | spring.profiles.include: []                    |
         """)
     void aFileGetsAWarningOnlyWhereSpringWouldBindSomethingElse(String name, String content, String expected)
             throws IOException {
@@ -101,14 +97,14 @@ final class SpringWarningsTest {
 
     @Test
     void aStandingWarningNeverRefusesAndIsRepeatedOnlyIfNothingDiffers() throws IOException {
-        String file = "spring.profiles.include: a;results: {-1: %1$s};routes: [{id: %1$s, headers: {}}]";
+        String file = "results: {-1: %1$s};routes: [{id: %1$s, headers: {}}]";
         write("application.yml", file.formatted("a"));
         assertEquals(ExitCode.FAILED, apply("--strict"), errors::toString);
-        assertEquals(3, warningsOfApply().size());
+        assertEquals(2, warningsOfApply().size());
 
         write("application.yml", file.formatted("b"));
         assertEquals(List.of(), warningsOfApply());
-        assertEquals(3, warningsOfApply().size());
+        assertEquals(2, warningsOfApply().size());
         assertEquals(ExitCode.OK, apply("--strict"), errors::toString);
         write("application.yml", file.formatted("c"));
         assertEquals(ExitCode.OK, apply("--strict"), errors::toString);

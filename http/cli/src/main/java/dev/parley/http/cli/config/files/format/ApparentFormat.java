@@ -55,6 +55,21 @@ public enum ApparentFormat {
         return explanation;
     }
 
+    /** A clause for messages about a file whose name says otherwise. */
+    public String mismatchWith(FileFormat named) {
+        return explanation + ", but is read as a " + named.extension() + " file";
+    }
+
+    /** The line with which content in this format first shows it. */
+    public int lineIn(byte[] content) {
+        List<String> lines = UserText.head(content, HEAD_CHARS).lines().toList();
+        return IntStream.rangeClosed(1, lines.size())
+                .filter(count -> of(significantLines(String.join("\n", lines.subList(0, count))))
+                        .equals(Optional.of(this)))
+                .findFirst()
+                .orElse(1);
+    }
+
     /** @param content the file, or at least its first {@link #HEAD_BYTES} */
     public static Optional<ApparentFormat> ofHead(byte[] content) {
         if (startsWith(content, 'P', 'K', 3, 4) || startsWith(content, 0x1f, 0x8b)) {

@@ -24,7 +24,7 @@ final class EnvFile {
     private static final Pattern TRAILING_COMMENT = Pattern.compile("\\h#");
     private static final Pattern ESCAPED_APOSTROPHE = Pattern.compile("\\\\'");
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{(\\w++)(?::-([^${}\"\\\\\n]*+))?}");
-    private static final Pattern WITHOUT_BRACES = Pattern.compile("\\$([A-Za-z_]\\w*+)");
+    private static final Pattern NAME = Pattern.compile("\\$\\{?+([A-Za-z_]\\w*+)");
 
     private final Map<String, Set<EnvReference>> unexpanded = new LinkedHashMap<>();
     private final ObjectNode variables = JsonNodeFactory.instance.objectNode();
@@ -33,6 +33,7 @@ final class EnvFile {
     private final Diagnostics diagnostics;
     private final Matcher matcher;
     private String key = "";
+    private int keyLine;
     private long expandedChars;
     private int position;
     private int line = 1;
@@ -48,8 +49,8 @@ final class EnvFile {
         return new EnvFile(withLineFeeds(text), expands, diagnostics).variables();
     }
 
-    static List<EnvReference> unexpandedIn(String text, Diagnostics diagnostics) {
-        var file = new EnvFile(withLineFeeds(text), true, diagnostics);
+    static List<EnvReference> unexpandedIn(String text, boolean expands, Diagnostics diagnostics) {
+        var file = new EnvFile(withLineFeeds(text), expands, diagnostics);
         file.variables();
         return file.unexpanded.values().stream().flatMap(Set::stream).toList();
     }
@@ -73,6 +74,7 @@ final class EnvFile {
                 throw diagnostics.error(line, "expected NAME=value");
             }
             key = matcher.group(1);
+            keyLine = line;
             if (variables.has(key)) {
                 diagnostics.warn(line, key + " is set again; the last value wins");
                 unexpanded.remove(key);
@@ -101,13 +103,16 @@ final class EnvFile {
      */
     private int appendExpanded(String source, int index, StringBuilder value) {
         boolean isReference = source.startsWith("${", index);
-        if (isReference && !expands) {
-            diagnostics.warn(line, "${…} is not expanded; add --expand, or use single quotes if it is meant as text");
-        }
-        if (expands && source.charAt(index) == '$' && !source.startsWith("\\", index - 1)) {
-            Matcher bare = WITHOUT_BRACES.matcher(source).region(index, source.length());
-            if (bare.lookingAt()) {
-                noteUnexpanded(bare.group(1));
+        if (source.charAt(index) == '$' && !(isReference && expands)) {
+            Matcher name = NAME.matcher(source).region(index, source.length());
+            boolean hasName = name.lookingAt() && !source.startsWith("\\", index - 1);
+            if (hasName) {
+                noteUnexpanded(name.group(1));
+            }
+            // The commands refuse a reference to a name that the file defines.
+            if (isReference && !(hasName && variables.has(name.group(1)))) {
+                diagnostics.warn(
+                        line, "${…} is not expanded; add --expand, or use single quotes if it is meant as text");
             }
         }
         if (!isReference || !expands) {
@@ -136,7 +141,7 @@ final class EnvFile {
     private void noteUnexpanded(String name) {
         unexpanded
                 .computeIfAbsent(key, absent -> new LinkedHashSet<>())
-                .add(new EnvReference(key, name, variables.has(name)));
+                .add(new EnvReference(key, name, variables.has(name), keyLine));
     }
 
     private String quoted() {

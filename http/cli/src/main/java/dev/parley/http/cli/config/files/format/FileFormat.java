@@ -5,7 +5,6 @@ import dev.parley.coordination.text.UserText;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.http.node.config.InvisibleCharacters;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,9 +32,6 @@ public enum FileFormat {
     static final int DEPTH_MAX = 100;
     static final String TOO_DEEP = "values are nested more than " + DEPTH_MAX + " levels deep";
     static final String NO_MAPPING = "the top level must be a mapping of keys to values";
-
-    /** In the indentation or beside a separator, where text copied from a web page has it. */
-    private static final Pattern NO_BREAK_SPACE = Pattern.compile("^ *+\u00a0|[:=]\u00a0|\u00a0=");
 
     /** Dotenv files put their profile after the extension, as in {@code .env.production}. */
     private static final Pattern INNER_ENV = Pattern.compile("\\.env(?=[.-].)", Pattern.CASE_INSENSITIVE);
@@ -132,20 +128,25 @@ public enum FileFormat {
 
     private List<ObjectNode> parseMisnamed(
             String text, boolean expandsVariables, ApparentFormat other, Diagnostics diagnostics) {
-        // These parsers refuse other formats, so a file that they accept has such text only in a value or comment.
-        boolean isStrict = this == ENV || this == TOML || isJson();
-        String mismatch = other.explanation() + ", but is read as a " + extension() + " file";
         try {
             // The parser's warnings would quote what it takes for keys, which may be parts of values.
-            List<ObjectNode> documents = parse(
-                    text, expandsVariables, isStrict ? diagnostics : new Diagnostics(diagnostics.file(), unused -> {}));
-            if (!isStrict) {
-                diagnostics.warn(mismatch + "; rename or convert it");
-            }
-            return documents;
+            return parse(text, expandsVariables, isStrict() ? diagnostics : diagnostics.withoutWarnings());
         } catch (ConfigException malformed) {
-            throw new ConfigException(malformed.getMessage() + "; " + mismatch);
+            throw new ConfigException(malformed.getMessage() + "; " + other.mismatchWith(this));
         }
+    }
+
+    /** These parsers refuse other formats, so a file that they accept has such text only in a value or comment. */
+    private boolean isStrict() {
+        return this == ENV || this == TOML || isJson();
+    }
+
+    /** The format that the content plainly has, if the parser of this format would accept it all the same. */
+    public Optional<ApparentFormat> misnamedAs(byte[] content) {
+        return isStrict()
+                ? Optional.empty()
+                : ApparentFormat.ofHead(content)
+                        .filter(other -> !other.fits(this) && other != ApparentFormat.APOLLO_EXPORT);
     }
 
     private List<ObjectNode> parse(String text, boolean expandsVariables, Diagnostics diagnostics) {
@@ -160,14 +161,8 @@ public enum FileFormat {
     }
 
     private static void checkLines(String text, Diagnostics diagnostics) {
-        Iterator<String> lines = text.lines().iterator();
-        for (int number = 1; lines.hasNext(); number++) {
-            if (number > ITEMS_MAX) {
-                throw diagnostics.error(number, TOO_MANY);
-            }
-            if (NO_BREAK_SPACE.matcher(lines.next()).find()) {
-                diagnostics.warn(number, "a no-break space (U+00A0) is read as text, not as a space");
-            }
+        if (text.lines().count() > ITEMS_MAX) {
+            throw diagnostics.error(ITEMS_MAX + 1, TOO_MANY);
         }
     }
 }

@@ -41,6 +41,7 @@ final class YamlFile {
 
     private final Diagnostics diagnostics;
     private final YamlScalars scalars;
+    private final List<ObjectNode> documents = new ArrayList<>();
 
     /** Aliases of aliases grow exponentially, so the size limit of a file also applies to its expansion. */
     private long expandedChars;
@@ -101,9 +102,8 @@ final class YamlFile {
         options.setNestingDepthLimit(FileFormat.DEPTH_MAX + 1);
         Yaml yaml = new Yaml(options);
         checkLimits(yaml.parse(new StringReader(text)));
-        List<ObjectNode> documents = new ArrayList<>();
         for (Node root : yaml.composeAll(new StringReader(text))) {
-            JsonNode document = convert(root, 1);
+            JsonNode document = convert(root, 1, "");
             if (document instanceof ObjectNode mapping) {
                 documents.add(mapping);
             } else if (!document.isNull()) {
@@ -133,20 +133,21 @@ final class YamlFile {
         }
     }
 
-    private JsonNode convert(Node node, int depth) {
+    private JsonNode convert(Node node, int depth, String name) {
         charge(node);
         if (node instanceof ScalarNode scalar) {
-            return scalars.convert(scalar);
+            return scalars.convert(scalar, documents.size(), name);
         }
         if (depth > FileFormat.DEPTH_MAX) {
             throw error(node, FileFormat.TOO_DEEP);
         }
         if (node instanceof MappingNode mapping && node.getTag().equals(Tag.MAP)) {
-            return mapping(mapping, depth);
+            return mapping(mapping, depth, name);
         }
         if (node instanceof SequenceNode sequence && node.getTag().equals(Tag.SEQ)) {
             ArrayNode list = JsonNodeFactory.instance.arrayNode();
-            sequence.getValue().forEach(element -> list.add(convert(element, depth + 1)));
+            sequence.getValue()
+                    .forEach(element -> list.add(convert(element, depth + 1, ScalarNames.element(name, list.size()))));
             return list;
         }
         throw scalars.unsupportedTag(node);
@@ -162,7 +163,7 @@ final class YamlFile {
         }
     }
 
-    private ObjectNode mapping(MappingNode mapping, int depth) {
+    private ObjectNode mapping(MappingNode mapping, int depth, String name) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         Set<String> ownKeys = new HashSet<>();
         for (NodeTuple entry : mapping.getValue()) {
@@ -171,10 +172,12 @@ final class YamlFile {
             }
             charge(key);
             if (key.getTag().equals(Tag.MERGE)) {
-                merge(object, key, convert(entry.getValueNode(), depth + 1));
+                merge(object, entry, depth, name);
             } else if (ownKeys.add(scalars.key(key))) {
                 scalars.warnIfSpringConverts(key);
-                object.set(key.getValue(), convert(entry.getValueNode(), depth + 1));
+                object.set(
+                        key.getValue(),
+                        convert(entry.getValueNode(), depth + 1, ScalarNames.member(name, key.getValue())));
             } else {
                 throw error(key, "duplicate key " + key.getValue());
             }
@@ -183,10 +186,12 @@ final class YamlFile {
     }
 
     /** The mapping's own keys win over merged ones, and an earlier merged mapping wins over a later one. */
-    private void merge(ObjectNode into, Node mergeKey, JsonNode merged) {
-        for (JsonNode source : merged.isArray() ? merged : List.of(merged)) {
+    private void merge(ObjectNode into, NodeTuple entry, int depth, String name) {
+        Node merged = entry.getValueNode();
+        for (Node node : merged instanceof SequenceNode list ? list.getValue() : List.of(merged)) {
+            JsonNode source = convert(node, depth + 1, name);
             if (!source.isObject()) {
-                throw error(mergeKey, "<< must be followed by a mapping or a list of mappings");
+                throw error(entry.getKeyNode(), "<< must be followed by a mapping or a list of mappings");
             }
             source.properties().forEach(member -> into.putIfAbsent(member.getKey(), member.getValue()));
         }

@@ -17,7 +17,7 @@ import tools.jackson.databind.node.BooleanNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.StringNode;
 
-/** Converts YAML scalars to JSON, and warns where YAML 1.1 reads something other than what was typed. */
+/** Converts YAML scalars to JSON, and reports where YAML 1.1 reads something other than what was typed. */
 final class YamlScalars extends SafeConstructor {
     static final String UNSUPPORTED_TAG = "the tag is not supported; quote text that begins with !";
 
@@ -30,6 +30,7 @@ final class YamlScalars extends SafeConstructor {
     private static final int NUMBER_CHARS_MAX = 1_000;
 
     private final Diagnostics diagnostics;
+    private int conversions;
 
     YamlScalars(Diagnostics diagnostics) {
         super(new LoaderOptions());
@@ -63,7 +64,7 @@ final class YamlScalars extends SafeConstructor {
         }
     }
 
-    JsonNode convert(ScalarNode node) {
+    JsonNode convert(ScalarNode node, int document, String name) {
         String typed = key(node);
         if (TEXT_TAGS.contains(node.getTag())) {
             return StringNode.valueOf(typed);
@@ -73,8 +74,11 @@ final class YamlScalars extends SafeConstructor {
         }
         JsonNode value = node.getTag().equals(Tag.BOOL) ? bool(node) : number(node);
         if (!value.asString("").equalsIgnoreCase(typed)) {
-            diagnostics.warn(
-                    YamlFile.line(node.getStartMark()), typed + " is read as " + value + "; quote it to keep the text");
+            int line = YamlFile.line(node.getStartMark());
+            if (++conversions > FileFormat.ITEMS_MAX) {
+                throw diagnostics.error(line, FileFormat.TOO_MANY);
+            }
+            diagnostics.conversions().accept(new Conversion(document, name, line, typed, value));
         }
         return value;
     }

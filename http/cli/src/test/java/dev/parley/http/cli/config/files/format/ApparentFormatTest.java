@@ -11,6 +11,7 @@ import dev.parley.http.node.config.ConfigException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,13 @@ final class ApparentFormatTest {
                 .orElseThrow()
                 .parse(text.replace(";", "\r\n").getBytes(charset), new Diagnostics(name, warnings::add))
                 .toString();
+    }
+
+    private static Optional<String> misnamedAs(String name, String text, Charset charset) {
+        return FileFormat.of(name)
+                .orElseThrow()
+                .misnamedAs(text.replace(";", "\r\n").getBytes(charset))
+                .map(ApparentFormat::explanation);
     }
 
     private static String item(String key, String value) {
@@ -42,14 +50,11 @@ final class ApparentFormatTest {
         a.properties | USER=a;PASSWORD="hunter2"                     | an env file
         a.yml        | greeting=Hello: hunter2                       | properties or an env file
         """)
-    void aMisnamedFileThatCanBeParsedGetsOneWarning(String name, String text, String format) {
+    void aMisnamedFileThatCanBeParsedIsRecognized(String name, String text, String format) {
         for (Charset charset : List.of(UTF_8, UTF_16)) {
-            warnings.clear();
             parse(name, text, charset);
-            assertEquals(
-                    List.of(name + ": the file looks like " + format + ", but is read as a " + name.substring(1)
-                            + " file; rename or convert it"),
-                    warnings);
+            assertEquals(Optional.of("the file looks like " + format), misnamedAs(name, text, charset));
+            assertEquals(List.of(), warnings);
         }
     }
 
@@ -86,6 +91,7 @@ final class ApparentFormatTest {
     void anOrdinaryFileGetsNoWarning(String name, String text) {
         parse(name, text, UTF_8);
         assertEquals(List.of(), warnings);
+        assertEquals(Optional.empty(), misnamedAs(name, text, UTF_8));
     }
 
     @Test

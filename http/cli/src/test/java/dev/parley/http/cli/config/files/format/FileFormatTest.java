@@ -23,11 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Examples of what each format means, and of what is refused. */
 final class FileFormatTest {
     private final List<String> warnings = new ArrayList<>();
+    private final List<Conversion> conversions = new ArrayList<>();
 
     private String parse(String name, byte[] content) {
         return FileFormat.of(name)
                 .orElseThrow()
-                .parse(content, new Diagnostics(name, warnings::add))
+                .parse(content, new Diagnostics(name, warnings::add, conversions::add))
                 .toString();
     }
 
@@ -58,10 +59,13 @@ final class FileFormatTest {
         .50                  | 0.50                   | true
         -.inf                | "-Infinity"            | true
         """)
-    void yamlScalarsAreReadAsSpringReadsThem(String typed, String json, boolean warns) {
+    void yamlScalarsAreReadAsSpringReadsThem(String typed, String json, boolean converts) {
         assertEquals("[{\"v\":" + json + "}]", parse("a.yml", "\nv: " + typed));
-        String warning = "a.yml, line 2: " + typed + " is read as " + json + "; quote it to keep the text";
-        assertEquals(warns ? List.of(warning) : List.of(), warnings);
+        assertEquals(
+                converts ? List.of("v 2 " + typed + " " + json) : List.of(),
+                conversions.stream()
+                        .map(each -> each.name() + " " + each.line() + " " + each.typed() + " " + each.value())
+                        .toList());
     }
 
     @Test
@@ -159,12 +163,7 @@ final class FileFormatTest {
     @Test
     void whatLooksLikeSyntaxButIsTextGetsAWarning() {
         assertEquals("[{\"k\":\"'x'\"}]", parse("a.properties", "k='x'"));
-        assertEquals("[{\"a\":null,\"\u00a0b\":1}]", parse("a.yml", "a:\n\u00a0b: 1"));
-        assertEquals(
-                List.of(
-                        "a.properties, line 1: the quotes of k are part of its value, as in Java",
-                        "a.yml, line 2: a no-break space (U+00A0) is read as text, not as a space"),
-                warnings);
+        assertEquals(List.of("a.properties, line 1: the quotes of k are part of its value, as in Java"), warnings);
     }
 
     @ParameterizedTest
