@@ -46,17 +46,16 @@ async function edit(user) {
   const chosenName = () => user.name ?? name.value.trim();
   const done = await ask({
     title: user.name ? `Edit the user ${user.name}` : 'New user',
-    action: user.subject ? 'Save until the next sign-in' : user.name ? 'Save' : 'Create',
+    action: user.name ? 'Save' : 'Create',
     body: [
       !user.name && field('Name', name, 'Use letters, digits and the characters . - _ @ +'),
-      user.subject && h('p.notice.warn', `The groups at the issuer ${user.issuer} decide this person’s roles. The next sign-in undoes any change that you make here.`),
+      user.subject && h('p.soft', `The groups at the issuer ${user.issuer} decide this person’s roles.`),
       h('fieldset', h('legend', 'Roles'),
         h('div.ticks', boxes.map((box) => h('label.tick', box, box.value, box.value === ROOT_ROLE && h('span.soft', ' (all permissions)'))))),
       !user.subject && field('Password', password, user.has_password ? 'Leave this empty to keep the current password. A new one ends the sessions that began with the old one.' : 'Optional. A user without a password signs in with a token.')],
     act: () => writeVersion('PUT', at('/v1/access/users', chosenName()), {
       what: `The user ${chosenName()}`,
       revision: user.revision,
-      params: { allow: user.subject && 'temporary-roles' },
       body: { roles: boxes.filter((box) => box.checked).map((box) => box.value), ...(password.value && { password: password.value }) },
     }),
   });

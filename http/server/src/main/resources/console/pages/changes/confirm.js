@@ -1,16 +1,18 @@
 // The confirmation that every change of the configuration passes through. It shows the node's plan, and carries it out.
 import { fill, h } from '../../lib/dom.js';
+import { askToInsist, doubtOf, doubtText } from '../../lib/doubts.js';
 import { sameJson, toJson } from '../../lib/json.js';
 import { ask, button, loading } from '../../lib/parts.js';
 import { OMITTED } from '../config/cells.js';
 import { obstaclesOf } from '../config/protection.js';
-import { changesSecret, holdsPlaceholder, holdsSecret, looksSecret } from '../config/sealed.js';
+import { changesSecret, holdsPlaceholder } from '../config/sealed.js';
 import { layerAt, layersAt } from '../config/stored.js';
 import { lastPipelineWrite, pipelineSentence } from '../services/pipeline.js';
 import { deliveryForm } from './delivery.js';
 import { planFailure, planView, warningNotice } from './effect.js';
-import { requestPlan } from './plan.js';
+import { sourceOf } from './plan.js';
 import { abortAll, submit } from './release.js';
+import { maySeal, Sealing } from './sealing.js';
 
 const PIPELINE_CHECKS_MAX = 10;
 const OBSTACLES = {
@@ -29,8 +31,6 @@ function secretWarning({ path, before = null, after }) {
   const advice = layerAt(path) ? ' To store a secret, edit the value on the page of its service and choose the type Secret.' : '';
   if (after === undefined || after === OMITTED || before === OMITTED) return null;
   if (holdsPlaceholder(after)) return `${path} would contain the literal text "(sealed)".${advice}`;
-  if (holdsSecret(before) && !holdsSecret(after)) return `${path} is a secret, but its new value is plain text and will be readable in the history.`;
-  if (looksSecret(path, after)) return `${path} looks like a password or token in plain text.${advice}`;
   return changesSecret(toJson(before), toJson(after)) ? `The secret in ${path} will be replaced.` : null;
 }
 
@@ -72,7 +72,7 @@ function guarded(release, prefixes, revision) {
 }
 
 /**
- * @param options.intent and `isFile` as for `requestPlan`
+ * @param options.intent as for `requestPlan`; `isFile` says that its changes come from the text of a whole file
  * @param options.prefixes the change is refused if anything below them has changed after `revision`
  * @param options.headers the condition for a single entry, unless the plan has a condition of its own
  * @param options.option { label, intent, isUseless(plan) }: a checkbox, and the intent that applies instead if the user selects it
@@ -84,11 +84,38 @@ export function confirmChange({ title, app, intent, isFile, prefixes = [], revis
   const form = deliveryForm(delivery);
   const preview = h('div.plan');
   const verdict = h('div.plan', { role: 'status' });
-  const tick = h('input', { type: 'checkbox', onchange: () => check() });
+  const tick = h('input', { type: 'checkbox', onchange: startOver });
   const choice = h('div', option && h('label.tick', tick, h('span', option.label)));
   const chosen = () => (tick.checked ? option.intent : intent);
+  /** The refusals on which the user has insisted, by their kinds. */
+  const accepted = new Map();
+  const sealing = new Sealing();
+  const terms = () => ({ source: isFile ? 'files' : sourceOf(chosen()), allowed: [...accepted.keys()] });
   let plan = null;
   let checks = 0;
+
+  function startOver() {
+    accepted.clear();
+    sealing.paths.clear();
+    check();
+  }
+
+  function showDoubt(refusal) {
+    async function insist() {
+      if (!(await askToInsist(refusal))) return;
+      accepted.set(doubtOf(refusal), refusal);
+      check();
+    }
+    function seal() {
+      sealing.paths.add(refusal.more.path);
+      check();
+    }
+    plan = null;
+    form.setPlan(null);
+    fill(preview);
+    fill(verdict, h('p.notice.bad', doubtText(refusal)),
+      h('div.actions', maySeal(refusal) && button('Seal the passwords', seal, { kind: 'primary' }), button('I mean it…', insist)));
+  }
 
   /** @param refusals obstacles that a request has met, and that a plan without its stages may lack */
   async function check(refusals = []) {
@@ -97,16 +124,21 @@ export function confirmChange({ title, app, intent, isFile, prefixes = [], revis
     form.setPlan(null);
     fill(verdict);
     fill(preview, loading('the effect of the change'));
-    const answer = await requestPlan(chosen(), isFile).catch((problem) => ({ problem }));
+    const answer = await sealing.plan(chosen(), terms()).catch((problem) => ({ problem }));
     if (turn !== checks) return;
+    if (answer.problem && doubtOf(answer.problem)) {
+      showDoubt(answer.problem);
+      return;
+    }
     if (answer.problem) {
       fill(preview);
-      fill(verdict, planFailure(explained(answer.problem), button('Try again', () => check())));
+      fill(verdict, planFailure(explained(answer.problem), button('Try again', startOver)));
       return;
     }
     plan = { ...answer, obstacles: [...new Map([...refusals, ...answer.obstacles].map((obstacle) => [obstacle.type, obstacle])).values()] };
     if (!tick.checked && option?.isUseless?.(plan)) fill(choice);
-    fill(verdict, verdictOn(plan), pipelineNotice(plan.paths), warningNotice([...plan.entries.map(secretWarning).filter(Boolean), ...warnings]));
+    const doubts = [...accepted.values()].map((refusal) => `You have insisted: ${doubtText(refusal)}`);
+    fill(verdict, verdictOn(plan), pipelineNotice(plan.paths), warningNotice([...doubts, ...plan.entries.map(secretWarning).filter(Boolean), ...warnings]));
     fill(preview, planView(plan, app));
     form.setPlan(plan);
   }
@@ -130,8 +162,13 @@ export function confirmChange({ title, app, intent, isFile, prefixes = [], revis
       if (aborts.length) await abortRollouts(options.fields.comment);
       if (!plan.release) return { aborted: aborts.map(({ id }) => id) };
       try {
-        return await submit(guarded(plan.release, prefixes, revision), { ...options, headers: plan.release.has('unchanged') ? {} : headers });
+        return await submit(guarded(plan.release, prefixes, revision), { ...options, ...terms(), headers: plan.release.has('unchanged') ? {} : headers });
       } catch (problem) {
+        // The plan may have been made before another change, or without the permission to read.
+        if (doubtOf(problem)) {
+          showDoubt(problem);
+          throw new Error('Nothing was changed, for the reason above.', { cause: problem });
+        }
         // A protection or a freeze may have begun since the plan was made.
         if (OBSTACLES[problem.type]) await check(obstaclesOf(problem));
         throw explained(problem);

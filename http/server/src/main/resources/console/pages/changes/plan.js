@@ -1,5 +1,6 @@
 // Asks the node what a change would do. An intent is the body of that request, such as { undo: { revision: 18 } }.
 import { fetchRaw } from '../../lib/api.js';
+import { allowing } from '../../lib/doubts.js';
 import { parseJson, toJson } from '../../lib/json.js';
 import { valueIn } from '../config/cells.js';
 
@@ -12,11 +13,22 @@ export const editing = (changes) => ({ edit: { changes: changes.map(({ path, aft
  */
 export const assigning = (edits) => ({ assign: { values: edits.map(({ layer, name, value, path }) => ({ layer, name, path, ...(value === undefined ? { delete: true } : { value }) })) } });
 
-/** Publishing asks before it replaces a secret, so the plan skips that check. */
-async function send(intent, headers) {
+/**
+ * The node judges a release by where its values come from, which only its intent shows.
+ * @param {object} intent @returns {'files' | 'stored' | undefined}
+ */
+export function sourceOf(intent) {
+  if (intent.apply || intent.promote) return 'files';
+  return intent.undo || intent.rollback || intent.remove ? 'stored' : undefined;
+}
+
+/** @param {string} [source] @returns {Record<string, string>} */
+export const sourceHeader = (source) => (source ? { 'Parley-Source': source } : {});
+
+async function send(intent, { source, allowed = [] }) {
   try {
     const answer = await fetchRaw('/v1/config-plans', {
-      method: 'POST', body: toJson(intent), params: { values: true, unseal: true }, headers: { 'Content-Type': 'application/json', ...headers },
+      method: 'POST', body: toJson(intent), params: { values: true, ...allowing(allowed) }, headers: { 'Content-Type': 'application/json', ...sourceHeader(source) },
     });
     return await answer.text();
   } catch (problem) {
@@ -26,13 +38,14 @@ async function send(intent, headers) {
 }
 
 /**
- * @param isFile whether the changes come from the text of a whole file, whose indexes name whole lists
+ * @param terms.source 'files' if the changes come from the text of a whole file, whose indexes name whole lists
+ * @param terms.allowed the kinds of doubts on which the user has insisted
  * @returns the node's plan. Its values keep all their digits, as in lib/json.js, and `from` and `to` are named `before` and `after`.
  *     `release` is a Map, or undefined if no entry changes. `paths` are those of the release, and `aborts` the roll-outs to abort first.
  * @throws Problem
  */
-export async function requestPlan(intent, isFile = false) {
-  const text = await send(intent, isFile ? { 'Parley-Source': 'files' } : {});
+export async function requestPlan(intent, terms = {}) {
+  const text = await send(intent, terms);
   const plan = { entries: [], remaining: [], rollouts: [], obstacles: [], warnings: [], ...JSON.parse(text) };
   const exact = parseJson(text);
   const withValues = (items, exactItems, fields) => items.map((item, index) => ({

@@ -1,9 +1,10 @@
 // The requests that carry out a plan.
 import { at, write } from '../../lib/api.js';
 import { h } from '../../lib/dom.js';
+import { allowing } from '../../lib/doubts.js';
 import { toJson } from '../../lib/json.js';
 import { toast } from '../../lib/parts.js';
-import { confirmingUnseal } from '../config/sealed.js';
+import { sourceHeader } from './plan.js';
 
 const AUTHOR = { 'Parley-Author': 'console' };
 
@@ -19,13 +20,14 @@ export async function abortAll(rollouts, comment) {
 
 /**
  * Publishes the `release` of a plan at once, or as a roll-out if the fields have stages, or requests a review of either.
+ * @param options.source and `allowed` as for the plan
  * @returns { revision }, { rollout } or { review }. @throws Problem
  */
-export async function submit(release, { fields = {}, headers, applied, emergency, asReview = false } = {}) {
-  const post = (path, params) => confirmingUnseal((unseal) => write('POST', path, {
-    body: toJson({ ...Object.fromEntries(release), ...fields }), params: { ...params, ...unseal },
-    headers: { 'Content-Type': 'application/json', ...AUTHOR, ...headers },
-  }));
+export async function submit(release, { fields = {}, headers, applied, emergency, asReview = false, source, allowed = [] } = {}) {
+  const post = (path, params) => write('POST', path, {
+    body: toJson({ ...Object.fromEntries(release), ...fields }), params: { ...params, ...allowing(allowed) },
+    headers: { 'Content-Type': 'application/json', ...AUTHOR, ...sourceHeader(source), ...headers },
+  });
   if (asReview) {
     const { id } = await post('/v1/config-reviews');
     toast(['Nothing changes until ', h('a.inline', { href: `config?view=reviews&review=${id}` }, `review ${id}`), ' is approved']);

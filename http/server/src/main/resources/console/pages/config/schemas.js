@@ -1,6 +1,7 @@
 // The schemas that values must follow.
 import { at, fetchRaw, get, write } from '../../lib/api.js';
 import { fill, h } from '../../lib/dom.js';
+import { allowing, insisting } from '../../lib/doubts.js';
 import { editor, indented } from '../../lib/editor.js';
 import { ask, button, confirm, empty, field, loading, panel, table, tell, toast } from '../../lib/parts.js';
 import { mayAll, maySome } from '../../lib/permissions.js';
@@ -36,7 +37,9 @@ export function schemas({ place, actions, signal }) {
     const schema = editor({ label: 'Schema', value: text, json: true });
     const done = await ask({
       title: prefix ? `Schema of ${prefix}` : 'New schema', action: 'Save', wide: true, body: [field('Prefix', name), schema.node],
-      act: () => sendProtected((params) => write('PUT', at('/v1/config-schemas', name.value), { params, body: schema.value, headers: { 'Content-Type': 'application/json' } })),
+      act: () => insisting((kinds) => sendProtected((override) => write('PUT', at('/v1/config-schemas', name.value), {
+        params: { ...override, ...allowing(kinds) }, body: schema.value, headers: { 'Content-Type': 'application/json' },
+      }))),
     });
     if (done) toast('Saved the schema');
     load();

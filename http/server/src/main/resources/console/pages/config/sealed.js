@@ -3,7 +3,6 @@ import { write } from '../../lib/api.js';
 import { diff } from '../../lib/diff.js';
 import { h } from '../../lib/dom.js';
 import { toJson } from '../../lib/json.js';
-import { confirm } from '../../lib/parts.js';
 import { mayAll } from '../../lib/permissions.js';
 
 /** A string in a JSON text. Matching whole strings keeps the pattern from starting inside another one. */
@@ -31,17 +30,17 @@ export const seal = async (layer, value) => (await write('POST', '/v1/config-sea
 /** Whether a placeholder is left in the value as ordinary text, as happens when the YAML of another layer is pasted. */
 export const holdsPlaceholder = (value) => /"\(sealed(?: \d+)?\)"/.test(toJson(value));
 
-/** These three patterns are those of `parley config plan`. */
+/** These patterns suggest the type Secret and hide values, so they match more than the node's, which refuse a change. */
 const SECRET_NAME = /(password|passwd|passphrase|pwd|(?<![a-z])pass|(?<!existing)secret|token|(api|private|secret|access|signing|encryption)[-_./]?key)$/i;
 const HARMLESS = /^(|true|false|null|\$\{.*\}|\{\{.*\}\}|ENC[([].*|\{cipher\}.*)$/s;
-const URL_WITH_PASSWORD = /:\/\/[^\s/:@]*:(?!\$)[^\s/@]+@/;
+const EMBEDDED_SECRET = /:\/\/[^\s/:@]*:(?!\$)[^\s/@]+@|[?&;](?:password|pwd)=(?!\$)|-----BEGIN [A-Z ]*PRIVATE KEY-----/i;
 
 /** Whether the value contains plain text that is probably a password or token. */
 export function looksSecret(name, value) {
   if (value instanceof Map) return [...value].some(([key, member]) => looksSecret(key, member));
   if (Array.isArray(value)) return value.some((element) => looksSecret(name, element));
   const text = typeof value === 'string' ? value : toJson(value);
-  return !isSealed(text) && !HARMLESS.test(text) && (SECRET_NAME.test(name) || URL_WITH_PASSWORD.test(text));
+  return !isSealed(text) && !HARMLESS.test(text) && (SECRET_NAME.test(name) || EMBEDDED_SECRET.test(text));
 }
 
 const secretsIn = (json) => (json.match(STRING) ?? []).filter(isSealedToken);
@@ -51,26 +50,6 @@ export const sealsMore = (before, after) => secretsIn(after).length > secretsIn(
 
 /** Whether the second JSON text has a secret in place of another one. */
 export const changesSecret = (before, after) => secretsIn(before).length > 0 && secretsIn(after).some((token) => !before.includes(token));
-
-/**
- * Sends a change. If the node refuses it because plain text would replace a secret, asks the user whether to insist.
- * @param send takes additional query parameters
- */
-export async function confirmingUnseal(send) {
-  try {
-    return await send({});
-  } catch (problem) {
-    if (problem.type !== 'would-unseal') throw problem;
-    const { path } = problem.more;
-    const advice = 'To keep the value secret, edit it on the page of its service and choose the type Secret.';
-    const insists = await confirm({
-      title: 'Replace a secret with plain text?', action: 'Store as plain text',
-      text: `Everybody who can read ${path} will see the new value, and backups will keep it. ${advice}`,
-    });
-    if (!insists) throw new Error(`Nothing was changed. ${advice}`, { cause: problem });
-    return send({ unseal: true });
-  }
-}
 
 /** For display only: all secrets in the JSON text get the same placeholder. */
 export const withoutSecrets = (json) => json.replace(STRING, (token) => (isSealedToken(token) ? '"(sealed)"' : token));

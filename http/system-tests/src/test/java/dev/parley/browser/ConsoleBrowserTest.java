@@ -510,17 +510,17 @@ final class ConsoleBrowserTest {
         visit("config?view=values&yaml=billing/prod/");
         yaml.fill("db:\n  password: plain\n");
         button("Preview…").click();
-        button("Publish").click();
-        assertThat(button("Store as plain text")).isVisible();
+        button("I mean it…").click();
+        page.getByLabel("I mean this").check();
+        button("Continue anyway").click();
         assertEquals(sealed, read("/v1/config/billing/prod/db/password"));
-        button("Store as plain text").click();
+        button("Publish").click();
         assertThat(dialog()).hasCount(0);
         assertEquals("\"plain\"", read("/v1/config/billing/prod/db/password"));
 
         visit("config?view=values&yaml=billing/prod/");
-        yaml.fill("token: abc\ndb:\n  password: " + sealed + "\n");
+        yaml.fill("db:\n  password: " + sealed + "\n");
         button("Preview…").click();
-        assertThat(dialog()).containsText("billing/prod/token looks like a password");
         assertThat(dialog()).containsText("The dry run passed");
         assertThat(dialog()).not().containsText("\"plain\"");
     }

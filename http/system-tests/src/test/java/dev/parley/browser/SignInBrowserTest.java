@@ -199,10 +199,12 @@ final class SignInBrowserTest {
             page.navigate(CONSOLE_URL + "/console/access?view=users");
             Chromium.button(page, "Actions for " + user).click();
             page.getByRole(AriaRole.MENUITEM).getByText("Edit").click();
-            assertThat(page.getByRole(AriaRole.DIALOG)).containsText("The next sign-in undoes any change");
             Chromium.assertReadable(page);
             page.getByRole(AriaRole.DIALOG).getByLabel("reader").check();
-            Chromium.button(page, "Save until the next sign-in").click();
+            Chromium.button(page, "Save").click();
+            assertThat(page.getByRole(AriaRole.DIALOG).last()).containsText("The next sign-in of " + user);
+            page.getByLabel("I mean this").check();
+            Chromium.button(page, "Continue anyway").click();
             assertThat(page.locator("body")).containsText("Saved the user " + user);
         }
     }

@@ -1,5 +1,6 @@
 // Reads and writes protections and freezes.
 import { get, write } from '../../../lib/api.js';
+import { allowing, insisting } from '../../../lib/doubts.js';
 import { isSameScope, scopeName } from './scope.js';
 
 export const PROTECTIONS = { path: '/v1/config-protections', noun: 'protection' };
@@ -12,7 +13,7 @@ export const readAll = async ({ path }, signal) => (await get(path, {}, signal))
  * @param scopes some environments, or one prefix
  * @param shown the protection or freeze that the user has seen; undefined if the user creates one
  */
-export async function writeUnlessChanged(method, kind, scopes, { shown, params, body }) {
+export const writeUnlessChanged = (method, kind, scopes, { shown, params, body }) => insisting(async (allowed) => {
   const all = await readAll(kind);
   for (const scope of scopes) {
     const current = all.find((other) => isSameScope(other, scope));
@@ -23,7 +24,7 @@ export async function writeUnlessChanged(method, kind, scopes, { shown, params, 
   }
   const [{ prefix }] = scopes;
   await write(method, kind.path, {
-    params: { ...(prefix === undefined ? { profiles: scopes.map(({ profile }) => profile).join() } : { prefix }), ...params },
+    params: { ...(prefix === undefined ? { profiles: scopes.map(({ profile }) => profile).join() } : { prefix }), ...params, ...allowing(allowed) },
     body, headers: { 'Parley-Author': 'console' },
   });
-}
+});
