@@ -39,8 +39,7 @@ final class ConsoleIncidentBrowserTest {
         admin = node.header("admin");
         run("config unprotect --env prod");
         node.addLimitedUser("oncall", "read config *", "write config *", "write incident *", "read key *");
-        page.addInitScript("sessionStorage.setItem('parley.token', '"
-                + node.header("oncall").strip().replaceAll("(?s).* ", "") + "')");
+        Chromium.signIn(page, node.header("oncall"));
     }
 
     @AfterEach

@@ -101,7 +101,7 @@ final class ConsolePlanBrowserTest {
     void start(@TempDir Path one, @TempDir Path other) throws IOException {
         console = new Site(one);
         commands = new Site(other);
-        page.addInitScript("sessionStorage.setItem('parley.token', '" + console.admin.replaceAll(".* ", "") + "')");
+        Chromium.signIn(page, console.admin);
     }
 
     @AfterEach

@@ -48,8 +48,7 @@ final class ConsoleServiceBrowserTest {
                   {"path":"application/_base/region","value":"eu"}, {"path":"billing/staging/pool","value":1},
                   {"path":"orders/_base/id","value":12345678901234567890}, {"path":"orders/_base/timeout","value":60},
                   {"path":"orders/staging/timeout","value":30}]}""");
-        page.addInitScript(
-                "sessionStorage.setItem('parley.token', '" + node.header("dev").replaceAll(".* ", "") + "')");
+        Chromium.signIn(page, node.header("dev"));
         page.onResponse(response -> {
             if (response.status() >= 400) {
                 refusals.add(response.status() + " " + response.url());
