@@ -37,7 +37,7 @@ export class Sealing {
       const changes = [];
       for (const change of plain.release.get('changes')) changes.push(await this.#sealChange(change));
       try {
-        const sealed = await requestPlan({ changes, unchanged: plain.release.get('unchanged') }, terms);
+        const sealed = await requestPlan({ ...Object.fromEntries(plain.release), changes }, terms);
         return { ...sealed, comment: plain.comment };
       } catch (problem) {
         if (!maySeal(problem)) throw problem;
