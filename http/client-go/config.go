@@ -20,7 +20,7 @@ const voteTimeout = 5 * time.Second
 type Commit struct {
 	Revision int64
 	Pending  []string // with [WaitForAll], the nodes that did not confirm in time
-	Warnings []string // what the node finds suspicious, such as a change that no service notices; also logged
+	Warnings []string // what the node finds suspicious, such as a change of a value's type; also logged
 }
 
 // A ChangeOption modifies a change of the configuration. Each [Condition] is one, but [IfRevision] needs a change of a

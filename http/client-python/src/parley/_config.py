@@ -32,7 +32,7 @@ class Commit:
     pending: tuple[str, ...]
     """With `wait_for_all`, the nodes that did not confirm in time. The change is committed nevertheless."""
     warnings: tuple[str, ...] = ()
-    """What the node finds suspicious, such as a change that no service notices. The library also logs these."""
+    """What the node finds suspicious, such as a change of a value's type. The library also logs these."""
 
 
 class Config:

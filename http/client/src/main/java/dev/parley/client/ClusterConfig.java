@@ -31,7 +31,7 @@ public final class ClusterConfig {
      * A change that is in force.
      *
      * @param pending the nodes that did not confirm in time that they have applied the change; empty without {@link #waitingForAll}
-     * @param warnings the node's warnings, for example that no service gets a different value. The client also logs them
+     * @param warnings the node's warnings, for example that the change alters the type of a value. The client also logs them
      */
     public record Commit(long revision, List<String> pending, List<String> warnings) {}
 
