@@ -1,6 +1,7 @@
 // Hooks, which send events to a URL.
 import { at, get, write } from '../lib/api.js';
 import { fill, h, refill } from '../lib/dom.js';
+import { allowing, insisting } from '../lib/doubts.js';
 import { count, moment } from '../lib/format.js';
 import { ask, badge, button, confirm, empty, field, heading, loading, menu, table, toast } from '../lib/parts.js';
 import { may, maySome } from '../lib/permissions.js';
@@ -60,13 +61,14 @@ async function edit(hook) {
       field('Prefix', prefix, 'Optional. Limits the hook to the configuration paths that begin with this text.'),
       field('Address for links', consoleUrl, 'Optional. Chat messages link to the console at this address.'),
     ],
-    act: () => write('PUT', at('/v1/hooks', id.value), {
+    act: () => insisting((kinds) => write('PUT', at('/v1/hooks', id.value), {
+      params: allowing(kinds),
       body: {
         event: event.value, url: url.value, priority: hook.priority, prefix: prefix.value.trim() || undefined, profiles: profiles.value.match(/[^\s,]+/g) ?? undefined,
         format: format.value || undefined, ...(format.value !== 'json' && { console_url: consoleUrl.value || location.origin }),
       },
       headers: hook.revision ? { 'If-Match': `"${hook.revision}"` } : { 'If-None-Match': '*' },
-    }),
+    })),
   });
   if (done) toast(`Saved ${id.value}`);
 }
