@@ -186,6 +186,24 @@ def cluster_wide(trial: Trial) -> None:
     expect("the configuration", {}, stored_config(trial))
 
 
+def doubtful_change(trial: Trial) -> None:
+    adapter, password, note = trial.adapter(), f"{trial.app}/prod/password", f"{trial.app}/prod/note"
+    for changes in ({password: "hunter2"}, {password: "hunter3", note: "both"}):
+        before = stored_config(trial)
+        for allowed in ([], ["would-unseal"]):
+            reply = refused("doubtful-change", try_change(adapter, changes, allow=allowed))
+            expect("the kind", "plain-password", reply["doubt"])
+            mentions(reply, password)
+            require("hunter" not in reply["error"], f"the error reveals the value: {reply}")
+        expect("the configuration after the refusals", before, stored_config(trial))
+        commit(adapter, changes, allow=["would-unseal", "plain-password"])
+        expect("the password", changes[password], adapter.call("get-config", path=password)["value"])
+    mistyped = refused("malformed-parameter", try_change(adapter, {password: None}, allow=["plain-pasword"]))
+    require(not mistyped.get("doubt"), f"another refusal has a kind: {mistyped}")
+    commit(adapter, {password: None}, allow=["plain-password"])
+    expect("the configuration", {"note": "both"}, stored_config(trial))
+
+
 def missing_permissions(trial: Trial) -> None:
     adapter = trial.adapter()
     mentions(refused("forbidden", try_change(adapter, {"other/prod/pool": 1})), "write config other/")
@@ -251,4 +269,12 @@ def guide_calls(trial: Trial) -> None:
     eventually("the singleton's write", {f"{trial.app}/index": "building"}, trial.stored_keys)
 
 
-COORDINATION_CASES = (kills_and_pauses, operator_interferes, orderly_handover, cluster_wide, missing_permissions, guide_calls)
+COORDINATION_CASES = (
+    kills_and_pauses,
+    operator_interferes,
+    orderly_handover,
+    cluster_wide,
+    doubtful_change,
+    missing_permissions,
+    guide_calls,
+)
