@@ -13,10 +13,15 @@ const SHARED_CHARS = 4;
  * @param {Values} tree is modified
  */
 function nest(tree) {
+  const sent = new Map(Object.keys(tree).map((name, place) => [name, place]));
+  /** For each section that gets a key, the first place among the names that lead through each of its keys. */
+  const places = new Map([[tree, new Map(sent)]]);
+  const note = (/** @type {Values} */ section, /** @type {string} */ key, /** @type {number} */ place) => {
+    const known = places.get(section) ?? new Map();
+    places.set(section, known.set(key, Math.min(place, known.get(key) ?? place)));
+  };
   // Sorting puts a name before the longer names that could conflict with it.
-  for (const name of Object.keys(tree)
-    .filter((key) => key.includes("."))
-    .sort()) {
+  for (const [name, place] of [...sent].filter(([key]) => key.includes(".")).sort(([a], [b]) => (a < b ? -1 : 1))) {
     const value = tree[name];
     delete tree[name];
     const segments = name.split(".");
@@ -24,11 +29,22 @@ function nest(tree) {
     for (; segments.length > 1; segments.shift()) {
       if (!Object.hasOwn(section, segments[0])) define(section, segments[0], {});
       if (!isSection(section[segments[0]])) break;
+      note(section, segments[0], place);
       section = section[segments[0]];
     }
     const key = segments.join(".");
     if (Object.hasOwn(section, key)) define(tree, name, value);
-    else define(section, key, value);
+    else {
+      define(section, key, value);
+      note(section, key, place);
+    }
+  }
+  // An object keeps its keys in the order of their insertion, which must be the order that the node has sent.
+  for (const [section, known] of places) {
+    for (const [key, value] of Object.entries(section).sort(([a], [b]) => (known.get(a) ?? -1) - (known.get(b) ?? -1))) {
+      delete section[key];
+      define(section, key, value);
+    }
   }
   return collectLists(tree);
 }

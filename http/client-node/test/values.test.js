@@ -22,6 +22,14 @@ it("only integers that a number would round become bigints", () => {
   for (const wrong of ["<html>", "[]", "null"]) assert.equal(parseObject(wrong), undefined);
 });
 
+it("nesting keeps the order that the node has sent", () => {
+  const tree = { "rules./login": 1, web: { b: 1, a: 2 }, "rules./**": 2, "db.url": "u", "db.pool": 3, a: 4 };
+  assert.equal(
+    JSON.stringify(nest(tree)),
+    '{"rules":{"/login":1,"/**":2},"web":{"b":1,"a":2},"db":{"url":"u","pool":3},"a":4}',
+  );
+});
+
 it("the names of properties files are nested, and no value is lost", () => {
   const tree = {
     "db.hosts[1].name": "b",

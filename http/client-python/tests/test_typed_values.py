@@ -1,10 +1,13 @@
 import itertools
+import queue
+import random
 
 import pydantic
 import pytest
 
 import parley
 from parley._spellings import validate_by_rank
+from parley._values import split_dots
 from parley.testing import FakeBinding
 
 
@@ -63,3 +66,24 @@ def test_a_fake_binding_runs_the_callback_and_keeps_its_values_after_a_rejection
             binding.set({})
         binding.reject("too slow")
     assert (seen, dict(binding.value), binding.rejections) == ([20, 30], {"db.pool": 30}, ["too slow"])
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_maps_keep_the_order_that_the_node_sends(seed):
+    chance = random.Random(seed)
+    keys = chance.sample(["/login", "/**", "/api/**", "b", "a"], 5)
+    tree = {"z": {key: 1 for key in keys}, **{f"rules.{key}": 2 for key in keys}, "level": 3, "level.org": 4}
+
+    split = split_dots(tree)
+
+    assert list(split) == ["z", "rules", "level", "level.org"]
+    assert list(split["z"]) == list(split["rules"]) == keys
+
+
+def test_a_reordered_map_is_a_change(node, client):
+    node.publish({"rules./login": "open", "rules./**": "closed"})
+    seen = queue.Queue()
+    with client.bind("orders", on_change=lambda values: seen.put(list(values))):
+        assert seen.get(timeout=10) == ["rules./login", "rules./**"]
+        node.publish({"rules./**": "closed", "rules./login": "open"})
+        assert seen.get(timeout=10) == ["rules./**", "rules./login"]

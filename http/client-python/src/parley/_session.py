@@ -148,7 +148,7 @@ class Session:
                 raise ParleyError(f"the response for {self._application} is not a configuration")
             missing = [item.strip() for item in reply.headers.get("Parley-Missing", "").split(",") if item.strip()]
             self._note_missing(missing)
-            version = Version(json.dumps(values, sort_keys=True), stable != "false", "application" in missing, etag)
+            version = Version(json.dumps(values), stable != "false", "application" in missing, etag)
             if self._source.is_typed and has_rival_spellings(flatten(values)):
                 version.ranks = self._read_ranks(reply)
         if self._denied:

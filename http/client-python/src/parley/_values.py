@@ -49,13 +49,28 @@ def split_dots(tree: Mapping[str, Any], keep_dots: bool = False) -> dict[str, An
     With `keep_dots`, only the top-level names are split, which is where a properties file has its dots.
     """
     root: dict[str, Any] = {}
-    for keys, value in sorted(_leaves(tree), key=lambda leaf: ".".join(leaf[0])):
+    places: dict[tuple[str, ...], int] = {}
+    # Sorting puts a name before the longer names that could conflict with it.
+    for place, (keys, value) in sorted(enumerate(_leaves(tree)), key=lambda leaf: ".".join(leaf[1][0])):
         levels = [*keys[0].split("."), *keys[1:]] if keep_dots else ".".join(keys).split(".")
         section, parts = root, [part for level in levels for part in re.split(_BEFORE_INDEX, level)]
+        path: list[str] = []
         while len(parts) > 1 and isinstance(section.setdefault(parts[0], {}), dict):
-            section = section[parts.pop(0)]
-        section[".".join(parts)] = value
-    return {name: _with_lists(value) for name, value in root.items()}
+            path.append(parts.pop(0))
+            section = section[path[-1]]
+        path.append(".".join(parts))
+        section[path[-1]] = value
+        for depth in range(1, len(path) + 1):
+            places[tuple(path[:depth])] = min(place, places.get(tuple(path[:depth]), place))
+    return {name: _with_lists(value) for name, value in _in_order(root, places).items()}
+
+
+def _in_order(section: Any, places: Mapping[tuple[str, ...], int], *path: str) -> Any:
+    """Restores the order in which the node has sent the values."""
+    if not isinstance(section, dict):
+        return section
+    keys = sorted(section, key=lambda key: places[(*path, key)])
+    return {key: _in_order(section[key], places, *path, key) for key in keys}
 
 
 def _with_lists(section: Any) -> Any:

@@ -615,6 +615,8 @@ schemas:
     prune: True to delete the stored values that the files lack, except secrets; not allowed for the empty prefix
     objects: The relative paths below which new values become one entry
     verbatim: True if the values are whole entries, to be stored at exactly their paths
+    order: The paths of all values in the order of the files; without it, the stored order stays
+    reorder: True to give that order also to the stored maps that are still sorted and do not change
   ParsedFile:
     name: What messages call the file
     syntax: typed (the default), or properties or env for text that takes the type of the stored value
@@ -624,6 +626,12 @@ schemas:
     values: The values that differ
     stores: The new values of the entries that change
     deletes: The entries to delete
+    reordered: The maps whose stored keys get another order
+    unordered: The names of the maps that will not be served in the given order
+  ReorderedMap:
+    name: The name of the map, which is empty for the top level
+    from: The keys in their present order
+    to: The keys in their new order
   ComparedValue:
     type: add, change, delete, or keep for a value that stays although the files lack it
     path: The path of the value, which continues into its entry if that is an object
@@ -656,6 +664,7 @@ schemas:
     comment: A suggestion for the comment in the history
     entries: The entries that change, or for a promotion, the settings
     layers: With compare_only, the differences of each layer, in the order of the request
+    keeps_order: With compare_only, whether the cluster stores the order of keys, which it does once all nodes are upgraded
     effect: How the change affects applications
     obstacles: What currently prevents the caller from making the change
     stages: The default stages of the change's protections, unless the request describes a roll-out

@@ -263,16 +263,17 @@ schemas:
   ValuesToAssign: {values: [ValueToAssign]}
   ValueToAssign: {layer: text, name: text, (value): json, (delete): boolean, (path): text}
   FilesToApply: {layers: [LayerToApply], (compare_only): boolean}
-  LayerToApply: {prefix: text, files: [ParsedFile], (prune): boolean, (objects): [text], (verbatim): boolean}
+  LayerToApply: {prefix: text, files: [ParsedFile], (prune): boolean, (objects): [text], (verbatim): boolean, (order): [text], (reorder): boolean}
   ParsedFile: {name: text, (syntax): text, values: {"*": json}}
-  ComparedLayer: {prefix: text, values: [ComparedValue], stores: {"*": json}, deletes: [text]}
+  ComparedLayer: {prefix: text, values: [ComparedValue], stores: {"*": json}, deletes: [text], reordered: [ReorderedMap], unordered: [text]}
+  ReorderedMap: {name: text, from: [text], to: [text]}
   ComparedValue: {type: text, path: text, (from): json, (to): json, (file): text}
   EntryToSet: {path: text, value: json, (if_revision): integer}
   Promotion: {application: text, from: text, to: text, (names): [text], (all): boolean}
   Undo: {revision: integer, (prefix): text, (literal): boolean}
   Rename: {application: text, to: text, (keep): boolean}
   Removal: {application: text}
-  ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (layers): [ComparedLayer], (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (targets): TargetList, (stages): [Stage], (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], (checked): WarningCheck, warnings: [ChangeWarning]}
+  ChangePlan: {revision: integer, (release): Release, (comment): text, entries: [PlannedEntry], (layers): [ComparedLayer], (keeps_order): boolean, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (targets): TargetList, (stages): [Stage], (remaining): [RemainingDifference], (remaining_omitted): integer, rollouts: [RolloutInRange], (checked): WarningCheck, warnings: [ChangeWarning]}
   PlannedEntry: {type: text, path: text, (name): text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean, (inherited_from): text}
   RemainingDifference: {name: text, path: text, reason: text, (source): json, (target): json, (source_omitted): boolean, (target_omitted): boolean}
   RolloutInRange: {id: text, state: text, paths: [text], action: text}

@@ -1,14 +1,17 @@
 package dev.parley.coordination.config;
 
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.SchemaEdit;
 import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ClusterState;
@@ -85,7 +88,12 @@ public final class ConfigChecker {
         for (int index = 0; index < changes.size(); index++) {
             ConfigChange change = changes.get(index);
             try {
-                if (change.json().isPresent()) {
+                if (change.json().isPresent() && LayerPath.isKeyOrder(change.path())) {
+                    faults.add(
+                            index,
+                            change.path(),
+                            rulesOfOrder(view, new KeyOrder(change.json().get())));
+                } else if (change.json().isPresent()) {
                     values.put(
                             index, CheckedValue.of(change.path(), change.json().get(), keys, mayOpen));
                 }
@@ -102,6 +110,16 @@ public final class ConfigChecker {
             faults.check(values, this::rulesOfValidators);
         }
         return faults.list();
+    }
+
+    /** An order is no value, so schemas and validators do not see it. */
+    private static List<String> rulesOfOrder(MapView view, KeyOrder order) {
+        if (ClusterState.formatLevel(view) < EntryCodec.LEVEL_OF_INTENDED_CONFIG) {
+            return List.of("The order of a layer's keys can be stored only after all nodes have been upgraded.");
+        }
+        return order.isWellFormed()
+                ? List.of()
+                : List.of("This entry holds the order of its layer's keys, and must be a list of names.");
     }
 
     private static void forEachSchema(

@@ -5,6 +5,7 @@ import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.config.SchemaScope;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +41,9 @@ public final class PrefixSchema {
      * @param mayOpen whether the recipient of the result may open the secrets of a layer
      */
     public List<String> brokenRules(Key path, Bytes json, Predicate<String> mayOpen) {
-        if (!scope.matches(path.toString())
-                && CoveredValues.of(scope, path.toString(), json).isEmpty()) {
+        if (LayerPath.isKeyOrder(path)
+                || (!scope.matches(path.toString())
+                        && CoveredValues.of(scope, path.toString(), json).isEmpty())) {
             return List.of();
         }
         try {

@@ -289,9 +289,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
     }
 
     private boolean hasAlternativeTo(Offer<BoundState> offer) {
-        return lastStable
-                .filter(cached -> !cached.fragments().equals(offer.config().fragments()))
-                .isPresent();
+        return lastStable.filter(cached -> !cached.hasValuesOf(offer.config())).isPresent();
     }
 
     /** A node responds to the rejection of a roll-out with the values that apply without that roll-out. */
@@ -395,9 +393,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
             if (offer.version().isStable()) {
                 session.rejected(offer.version(), standingRefusal.get());
             }
-        } else if (!isUpdate
-                && !isDirty
-                && offer.config().fragments().equals(applied().state().fragments())) {
+        } else if (!isUpdate && !isDirty && offer.config().hasValuesOf(applied().state())) {
             shared.updateAndGet(now -> now.withApplied(get(), applied().state(), offer.version()));
             accept(offer);
         } else {

@@ -90,7 +90,7 @@ final class LayersSource implements BindingSource {
         long revision = layers.path("revision").asLong(0);
         Map<String, String> versions = new HashMap<>();
         for (JsonNode layer : layers.path("layers")) {
-            versions.put(layer.path("prefix").asString(""), version(layer.path("entries")));
+            versions.put(layer.path("prefix").asString(""), version(layer.path("entries")) + orderOf(layer));
         }
         if (type == PropertyLayers.class) {
             JsonNode stored = layers.path("layers");
@@ -141,6 +141,10 @@ final class LayersSource implements BindingSource {
                 VerbatimJson.write(NodeReply.JSON.createObjectNode().setAll(sorted)));
     }
 
+    private static String orderOf(JsonNode layer) {
+        return layer.has("order") ? BoundState.digest(VerbatimJson.write(layer.path("order"))) : "";
+    }
+
     /** Returns all strings in the order of the JSON text. */
     private static List<String> texts(Iterable<JsonNode> values) {
         List<String> texts = new ArrayList<>();
@@ -153,7 +157,7 @@ final class LayersSource implements BindingSource {
     /** A change of another name, or of a value that a stronger layer hides, does not concern the program. */
     @Override
     public boolean isUpdate(BoundState previous, BoundState next) {
-        return !next.fragments().equals(previous.fragments());
+        return !next.hasValuesOf(previous);
     }
 
     @Override

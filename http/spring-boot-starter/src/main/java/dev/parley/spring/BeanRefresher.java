@@ -82,7 +82,8 @@ final class BeanRefresher {
     /** @throws RuntimeException if the layers are rejected; the service then has its previous values */
     void apply(PropertyLayers layers) {
         PropertyLayers previous = sources.get();
-        EnvironmentDiff diff = diff(previous, layers);
+        EnvironmentDiff values = diff(previous, layers);
+        EnvironmentDiff diff = values.with(ReorderedMaps.in(values, DefinedBean.all(context.getBeanFactory())));
         List<PropertyConsumer> consumers = affectedBy(diff);
         check(diff, consumers);
         sources.secrets().add(diff.after());

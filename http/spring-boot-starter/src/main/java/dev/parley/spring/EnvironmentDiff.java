@@ -16,6 +16,14 @@ record EnvironmentDiff(EnvironmentSnapshot before, EnvironmentSnapshot after, Li
         return new EnvironmentDiff(before, after, names);
     }
 
+    /** @param maps those whose keys have another order */
+    EnvironmentDiff with(List<ConfigurationPropertyName> maps) {
+        return new EnvironmentDiff(
+                before,
+                after,
+                Stream.concat(names.stream(), maps.stream()).distinct().sorted().toList());
+    }
+
     EnvironmentDiff reversed() {
         return new EnvironmentDiff(after, before, names);
     }

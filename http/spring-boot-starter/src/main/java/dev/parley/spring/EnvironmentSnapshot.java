@@ -128,6 +128,17 @@ final class EnvironmentSnapshot {
         return new Fingerprint(null, Map.of(), 0);
     }
 
+    /** As {@link #fingerprint}, but a map without a value of its own is identified by the order of its names. */
+    Fingerprint fingerprintWithOrder(ConfigurationPropertyName name) {
+        Fingerprint value = fingerprint(name);
+        if (value.text() != null) {
+            return value;
+        }
+        List<ConfigurationPropertyName> below =
+                names().filter(name::isAncestorOf).distinct().toList();
+        return below.isEmpty() ? value : fingerprintOf(Integer.toString(below.hashCode()));
+    }
+
     /** As in Spring Boot's environment, only a name in the canonical form finds other spellings. */
     private @Nullable Object lookUp(String name) {
         ConfigurationPropertyName canonical = ConfigurationPropertyName.ofIfValid(name);

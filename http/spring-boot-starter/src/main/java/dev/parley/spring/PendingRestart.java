@@ -51,9 +51,9 @@ public final class PendingRestart {
         Map<Use, Fingerprint> inUse = new HashMap<>();
         previous.forEach((use, gap) -> inUse.put(use, gap.inUse()));
         stale.forEach((consumer, names) -> names.forEach(
-                name -> inUse.putIfAbsent(new Use(consumer, name), diff.before().fingerprint(name))));
+                name -> inUse.putIfAbsent(new Use(consumer, name), diff.before().fingerprintWithOrder(name))));
         gaps = new HashMap<>();
-        inUse.forEach((use, value) -> gaps.put(use, new Gap(value, diff.after().fingerprint(use.name()))));
+        inUse.forEach((use, value) -> gaps.put(use, new Gap(value, diff.after().fingerprintWithOrder(use.name()))));
         gaps.values().removeIf(gap -> gap.inUse().equals(gap.configured()));
     }
 

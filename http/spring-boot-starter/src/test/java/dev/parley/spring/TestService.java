@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.boot.Banner;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackage;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
@@ -56,10 +57,23 @@ final class TestService implements AutoCloseable {
     void setSecret(String name, String secret, Map<String, String> others) {
         List<PropertyLayers.Property> properties = new ArrayList<>(List.of(new PropertyLayers.Property(name, secret)));
         others.forEach((other, value) -> properties.add(new PropertyLayers.Property(other, value)));
-        var connection = bean(ParleyBootstrap.Connection.class);
-        new BeanRefresher(context, connection.sources(), connection.pending(), new RejectionReasons())
+        refresher()
                 .apply(new PropertyLayers(
                         List.of(new PropertyLayers.Layer("orders/_base/", properties)), Set.of(secret)));
+    }
+
+    /** Applies layers without the in-memory cluster, which has neither secrets nor files. */
+    BeanRefresher refresher() {
+        var connection = bean(ParleyBootstrap.Connection.class);
+        return new BeanRefresher(context, connection.sources(), connection.pending(), new RejectionReasons());
+    }
+
+    /** Each name gets the value 1. */
+    static void setInOrder(BeanRefresher refresher, String... names) {
+        List<PropertyLayers.Property> properties = Stream.of(names)
+                .map(name -> new PropertyLayers.Property(name, 1))
+                .toList();
+        refresher.apply(new PropertyLayers(List.of(new PropertyLayers.Layer("orders/_base/", properties)), Set.of()));
     }
 
     void set(Map<String, ?> values) {

@@ -9,6 +9,18 @@ import java.util.Optional;
  * @param entry the path within the layer, which may contain further slashes
  */
 public record LayerPath(String application, String profile, String entry) {
+    /** The entry that holds the order of a layer's names. No file has this path, because paths escape the tildes of keys. */
+    public static final String KEY_ORDER = "~key-order";
+
+    /** Whether the path is the {@link #KEY_ORDER} of a layer, which is not one of the layer's values. */
+    public static boolean isKeyOrder(Key path) {
+        // Scans ask this for every path, and the length and one byte rule out almost all of them.
+        int start = path.bytes().size() - KEY_ORDER.length();
+        return start > 0
+                && path.bytes().at(start) == '~'
+                && of(path).filter(parts -> parts.entry.equals(KEY_ORDER)).isPresent();
+    }
+
     /** Empty unless the path lies in a layer that an application can read. */
     public static Optional<LayerPath> of(String path) {
         return split(path).filter(parts -> Bounds.isName(parts.application) && ProfilePaths.isProfile(parts.profile));

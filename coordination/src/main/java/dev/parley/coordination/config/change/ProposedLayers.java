@@ -24,7 +24,6 @@ import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.Rollouts;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -282,7 +281,7 @@ public final class ProposedLayers {
         if (applied.isEmpty() || !pending.containsKey(prefix)) {
             return stable;
         }
-        Map<String, Bytes> entries = new LinkedHashMap<>(stable.entries());
+        Map<String, Bytes> entries = stable.stored();
         for (long id : applied) {
             for (Key path : pending.getOrDefault(prefix, Map.of()).getOrDefault(id, Set.of())) {
                 String entry = path.toString().substring(prefix.length());

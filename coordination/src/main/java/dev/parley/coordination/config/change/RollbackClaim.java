@@ -13,6 +13,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.IncidentRights;
 import java.util.List;
@@ -84,8 +85,8 @@ record RollbackClaim(boolean isVerified, boolean passesProtections, Optional<Str
     private static boolean isEmpty(StateSnapshot past, String layer) {
         boolean[] isEmpty = {true};
         past.scan(Keyspace.CONFIG, KeyRange.prefix(Bytes.utf8(layer)), false, (path, live) -> {
-            isEmpty[0] = false;
-            return false;
+            isEmpty[0] = LayerPath.isKeyOrder(path);
+            return isEmpty[0];
         });
         return isEmpty[0];
     }

@@ -5,8 +5,10 @@ import dev.parley.coordination.config.edit.LayerDiff.Item;
 import dev.parley.coordination.config.edit.LayerDiff.Kind;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.JsonEquality;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.PropertyNames;
+import dev.parley.coordination.json.StrictJson;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
@@ -47,8 +49,11 @@ final class LayerComparison {
     private final Set<String> numberedMaps = new HashSet<>();
     private final Set<String> sealedSettings = new HashSet<>();
     private final NavigableMap<String, Item> items = new TreeMap<>();
+    private final KeyOrder storedOrder;
+    private final Optional<OrderComparison> order;
 
-    LayerComparison(WantedLayer files, StoredLayer stored, Predicate<String> inheritsBoolean) {
+    LayerComparison(WantedLayer files, StoredLayer stored, KeyOrder storedOrder, Predicate<String> inheritsBoolean) {
+        this.storedOrder = storedOrder;
         this.files = files;
         this.stored = stored;
         this.inheritsBoolean = inheritsBoolean;
@@ -73,11 +78,44 @@ final class LayerComparison {
             }
         });
         wanted.values().forEach(this::compare);
+        order = hasOrder() ? Optional.of(compareOrder()) : Optional.empty();
         if (LayerNames.isLayer(files.prefix())
                 && !files.isVerbatim()
                 && !stored.values().isEmpty()) {
             keepSpellingsInStep();
         }
+    }
+
+    /** A lone value has no order, unless it is a list that contains maps. */
+    private boolean hasOrder() {
+        return LayerNames.isLayer(files.prefix())
+                && !files.isVerbatim()
+                && !files.order().paths().isEmpty()
+                && (wanted.size() > 1
+                        || !storedOrder.isEmpty()
+                        || wanted.values().stream()
+                                .anyMatch(value -> value.value().valueStream().anyMatch(JsonNode::isContainer)));
+    }
+
+    private OrderComparison compareOrder() {
+        Map<Boolean, List<String>> byKept = items.keySet().stream().collect(Collectors.partitioningBy(this::isKept));
+        var comparison = new OrderComparison(
+                storedOrder,
+                stored.values().keySet(),
+                files.order().arrange(wanted.keySet()),
+                byKept.getOrDefault(true, List.of()),
+                byKept.getOrDefault(false, List.of()),
+                files.order().extent());
+        wanted.forEach((path, value) -> {
+            JsonNode former = stored.values().get(path);
+            if (former != null
+                    && !items.containsKey(path)
+                    && comparison.isOrdered(path)
+                    && !JsonEquality.sameOrderInLists(former, value.value())) {
+                items.put(path, new Item(Kind.CHANGE, path, Optional.of(former), Optional.of(value)));
+            }
+        });
+        return comparison;
     }
 
     /** Comparing a huge file takes seconds, so a file that cannot fit is refused first. */
@@ -225,6 +263,20 @@ final class LayerComparison {
     }
 
     LayerDiff result() {
-        return new LayerDiff(List.copyOf(items.values()), stored.writes(edits()));
+        SortedMap<String, JsonNode> writes = stored.writes(edits());
+        order.flatMap(OrderComparison::newOrder)
+                .ifPresent(changed -> writes.put(KeyOrder.ENTRY, StrictJson.stored(changed.json())));
+        if (!storedOrder.isEmpty()
+                && files.order().extent() != FileOrder.Extent.NONE
+                && !writes.isEmpty()
+                && wanted.isEmpty()
+                && items.keySet().stream().noneMatch(this::isKept)) {
+            writes.put(KeyOrder.ENTRY, MissingNode.getInstance());
+        }
+        return new LayerDiff(
+                List.copyOf(items.values()),
+                writes,
+                order.map(OrderComparison::reorderings).orElse(List.of()),
+                order.map(OrderComparison::unordered).orElse(List.of()));
     }
 }

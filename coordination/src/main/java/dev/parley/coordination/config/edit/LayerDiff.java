@@ -1,5 +1,6 @@
 package dev.parley.coordination.config.edit;
 
+import dev.parley.coordination.config.layer.Reordering;
 import dev.parley.coordination.secret.SealedText;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +12,11 @@ import tools.jackson.databind.JsonNode;
  *
  * @param items the values that differ, sorted by path. A value may be a member of an entry.
  * @param writes the entries that change. A missing node stands for a deletion.
+ * @param reorderings the maps whose stored keys get another order
+ * @param unordered the names of the maps that will not be served in the order of the files
  */
-public record LayerDiff(List<Item> items, SortedMap<String, JsonNode> writes) {
+public record LayerDiff(
+        List<Item> items, SortedMap<String, JsonNode> writes, List<Reordering> reorderings, List<String> unordered) {
     public enum Kind {
         ADD,
         CHANGE,

@@ -2,14 +2,17 @@ package dev.parley.coordination.config.edit;
 
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.JsonEquality;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.coordination.config.layer.Property;
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.coordination.config.layer.SettingNames;
 import dev.parley.coordination.config.layer.SpellingIndex;
+import dev.parley.coordination.json.StrictJson;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -68,6 +71,7 @@ public final class Promotion {
 
     private final String sourceLayer;
     private final String targetLayer;
+    private final ConfigLayer storedSource;
     private final ConfigLayer storedTarget;
     private final LayerValues targetValues;
     private final SortedMap<String, NamedSetting> source;
@@ -89,6 +93,7 @@ public final class Promotion {
      */
     public Promotion(List<ConfigLayer> sourceStack, List<ConfigLayer> targetStack) {
         sourceLayer = sourceStack.getLast().prefix();
+        storedSource = sourceStack.getLast();
         storedTarget = targetStack.getLast();
         targetLayer = storedTarget.prefix();
         targetValues = new LayerValues(storedTarget);
@@ -169,7 +174,7 @@ public final class Promotion {
                     .filter(name -> !separate.contains(name))
                     .forEach(matched::add);
             counterparts.forEach(other -> matched.add(other.name()));
-            if (isEqual(setting, counterparts) || isOverridden(setting)) {
+            if ((isEqual(setting, counterparts) && !isReordered(setting, counterparts)) || isOverridden(setting)) {
                 continue;
             }
             Optional<Reason> reason = reasonToSkip(setting, counterparts);
@@ -196,6 +201,27 @@ public final class Promotion {
                 targetLayer, changes, changes.isEmpty() ? List.of() : promoted, remaining, warnings(remaining));
     }
 
+    /** Adds the change that gives the target the {@linkplain PromotedOrder source's order}. */
+    public Result withOrder(Result values) {
+        if (storedSource.order().isEmpty()) {
+            return values;
+        }
+        ConfigLayer after = storedTarget.with(LayerEditor.editsOf(storedTarget, values.changes()));
+        OrderComparison order = PromotedOrder.of(storedSource, storedTarget, after, this::isInSection);
+        String path = targetLayer + KeyOrder.ENTRY;
+        List<ConfigChange> changes = new ArrayList<>(values.changes());
+        order.newOrder().ifPresent(changed -> changes.add(new ConfigChange(Key.of(path), Optional.of(changed.json()))));
+        List<Difference> promoted = new ArrayList<>(values.promoted());
+        order.reorderings()
+                .forEach(map -> promoted.add(new Difference(
+                        map.label(),
+                        path,
+                        StrictJson.stored(KeyOrder.of(map.to()).json()),
+                        StrictJson.stored(KeyOrder.of(map.from()).json()),
+                        targetLayer)));
+        return new Result(targetLayer, changes, promoted, values.remaining(), values.warnings());
+    }
+
     /** The target's settings from which a program would read this one: its exact name, and the spellings of the strongest layer. */
     private List<NamedSetting> counterparts(NamedSetting setting) {
         Set<NamedSetting> spellings = targetSpellings.related(setting.name(), setting.isList());
@@ -211,6 +237,15 @@ public final class Promotion {
 
     private static boolean isEqual(NamedSetting setting, List<NamedSetting> counterparts) {
         return !counterparts.isEmpty() && counterparts.stream().allMatch(other -> hasValueOf(other, setting));
+    }
+
+    /** The order of the maps inside a list counts once both layers have an order. */
+    private boolean isReordered(NamedSetting setting, List<NamedSetting> counterparts) {
+        return !storedSource.order().isEmpty()
+                && !storedTarget.order().isEmpty()
+                && counterparts.stream()
+                        .filter(other -> other.name().equals(setting.name()))
+                        .anyMatch(other -> !JsonEquality.sameOrderInLists(other.value(), setting.value()));
     }
 
     private static boolean hasValueOf(NamedSetting counterpart, NamedSetting setting) {

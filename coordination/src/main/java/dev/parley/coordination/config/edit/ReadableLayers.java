@@ -6,6 +6,7 @@ import dev.parley.coordination.config.layer.StoredLayers;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ConfigEntry;
@@ -103,6 +104,9 @@ public final class ReadableLayers {
         long floor = Math.max(0, bytesLeft - LAYER_BYTES_MAX);
         int[] size = {0};
         scan.accept(range(prefix), (path, live) -> {
+            if (LayerPath.isKeyOrder(path)) {
+                return true;
+            }
             String entry = path.toString().substring(prefix.length());
             if (isSelected.test(entry)) {
                 selected.add(Map.entry(entry, live));

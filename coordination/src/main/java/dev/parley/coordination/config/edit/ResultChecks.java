@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.EntryLeaf;
 import dev.parley.coordination.config.layer.JsonEquality;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.coordination.config.layer.Property;
 import dev.parley.coordination.config.layer.SpellingIndex;
@@ -58,12 +59,13 @@ public final class ResultChecks {
                 && (SealedText.occursIn(former) ? SealedText.occursIn(arrival) : JsonEquality.same(former, arrival));
     }
 
-    /** The changes of each layer, by its prefix. Changes outside of layers are left out. */
+    /** The changes of each layer, by its prefix. Changes outside of layers are left out, and so are those of a layer's order. */
     public static SortedMap<String, List<ConfigChange>> byLayer(List<ConfigChange> changes) {
         SortedMap<String, List<ConfigChange>> byLayer = new TreeMap<>();
-        changes.forEach(
-                change -> LayerPath.of(change.path()).map(LayerPath::layer).ifPresent(layer -> byLayer.computeIfAbsent(
-                                layer, absent -> new ArrayList<>())
+        changes.forEach(change -> LayerPath.of(change.path())
+                .filter(path -> !path.entry().equals(KeyOrder.ENTRY))
+                .map(LayerPath::layer)
+                .ifPresent(layer -> byLayer.computeIfAbsent(layer, absent -> new ArrayList<>())
                         .add(change)));
         return byLayer;
     }

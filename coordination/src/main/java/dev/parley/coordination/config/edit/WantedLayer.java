@@ -1,11 +1,14 @@
 package dev.parley.coordination.config.edit;
 
 import com.google.common.collect.Maps;
+import dev.parley.coordination.config.layer.KeyOrder;
+import dev.parley.coordination.config.layer.LayerNames;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * What parsed files define below one prefix.
@@ -20,16 +23,34 @@ public record WantedLayer(
         NavigableMap<String, FileValue> values,
         List<String> objects,
         boolean isVerbatim,
-        boolean prunes) {
+        boolean prunes,
+        FileOrder order) {
+    public WantedLayer(
+            String prefix,
+            NavigableMap<String, FileValue> values,
+            List<String> objects,
+            boolean isVerbatim,
+            boolean prunes) {
+        this(prefix, values, objects, isVerbatim, prunes, FileOrder.UNKNOWN);
+    }
+
+    public WantedLayer inOrder(FileOrder other) {
+        return new WantedLayer(prefix, values, objects, isVerbatim, prunes, other);
+    }
+
     /**
-     * @param stored the entries by their paths relative to the prefix
+     * @param stored the entries by their paths relative to the prefix, including that of the layer's order
      * @param inheritsBoolean whether the weaker layers give a name a boolean
      * @throws PlanRefusal if the files cannot be applied without losing a value that must stay, or do not fit into one release
      */
     public LayerDiff compare(Map<String, JsonNode> stored, Predicate<String> inheritsBoolean) {
+        boolean isLayer = LayerNames.isLayer(prefix);
+        KeyOrder storedOrder =
+                isLayer ? KeyOrder.of(stored.getOrDefault(KeyOrder.ENTRY, MissingNode.getInstance())) : KeyOrder.NONE;
         StoredLayer layer = isVerbatim
                 ? StoredLayer.unsplit(Maps.filterKeys(stored, values::containsKey))
-                : new StoredLayer(stored).withNewObjects(objects);
-        return new LayerComparison(this, layer, inheritsBoolean).result();
+                : new StoredLayer(Maps.filterKeys(stored, entry -> !isLayer || !entry.equals(KeyOrder.ENTRY)))
+                        .withNewObjects(objects);
+        return new LayerComparison(this, layer, storedOrder, inheritsBoolean).result();
     }
 }

@@ -4,10 +4,12 @@ import com.google.common.base.Strings;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.coordination.config.layer.Precedence;
 import dev.parley.coordination.config.layer.Property;
 import dev.parley.coordination.config.layer.PropertyNames;
+import dev.parley.coordination.config.layer.Reordering;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.BinaryWriter;
@@ -59,7 +61,8 @@ final class ChangedValues {
                 changesByLayer
                         .computeIfAbsent(path.layer(), absent -> new ArrayList<>())
                         .add(change);
-                stems.add(stem(PropertyNames.of(path.entry())));
+                // The empty stem is related to all names, any of which an order can move.
+                stems.add(path.entry().equals(KeyOrder.ENTRY) ? "" : stem(PropertyNames.of(path.entry())));
             });
         }
     }
@@ -90,6 +93,7 @@ final class ChangedValues {
         }
         try {
             return between(
+                    layers,
                     MergedConfig.of(layers.stream()
                             .map(layer -> new ConfigLayer(layer, related(layer)))
                             .toList()),
@@ -100,7 +104,7 @@ final class ChangedValues {
         }
     }
 
-    private static Difference between(MergedConfig before, MergedConfig after) {
+    private static Difference between(List<String> layers, MergedConfig before, MergedConfig after) {
         Map<String, Property> former = new TreeMap<>();
         before.properties().forEach(property -> former.put(property.name(), property));
         Set<String> names = new TreeSet<>();
@@ -131,6 +135,17 @@ final class ChangedValues {
             }
         }
         former.values().forEach(removed -> add.accept(removed, Bytes.EMPTY));
+        List<Reordering> reorderings = Reordering.between(before, after);
+        reorderings.forEach(map -> names.addAll(map.movedNames()));
+        for (int rank = 0; rank < layers.size() && !reorderings.isEmpty(); rank++) {
+            KeyOrder order = after.orders().get(rank);
+            if (!order.equals(before.orders().get(rank))) {
+                hashByLayer
+                        .computeIfAbsent(
+                                layers.get(rank), absent -> Hashing.sha256().newHasher())
+                        .putBytes(order.json().unsafeArray());
+            }
+        }
         return new Difference(
                 names,
                 hashByLayer.values().stream()

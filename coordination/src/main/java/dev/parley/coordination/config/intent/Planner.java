@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 public record Planner(ConfigChanges changes, SecretCopies secrets) {
     /** @param layers in the order of the intent's layers */
-    public record Comparison(long revision, List<LayerDiff> layers) {}
+    public record Comparison(long revision, List<LayerDiff> layers, boolean keepsOrders) {}
 
     public IntentPlan plan(ChangeContext context, Intent intent, ReleaseTerms terms, boolean withValues) {
         return onNewest(context, planning -> plan(planning, intent, terms, withValues));
@@ -48,7 +48,10 @@ public record Planner(ConfigChanges changes, SecretCopies secrets) {
 
     /** As {@link ApplyFiles#differences}. */
     public Comparison compare(ChangeContext context, ApplyFiles files) {
-        return onNewest(context, planning -> new Comparison(planning.read().revision(), files.differences(planning)));
+        return onNewest(
+                context,
+                planning -> new Comparison(
+                        planning.read().revision(), files.differences(planning), planning.keepsOrders()));
     }
 
     public ReviewPlan planReview(ChangeContext context, long id, boolean withValues) {

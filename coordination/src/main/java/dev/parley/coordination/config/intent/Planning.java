@@ -4,12 +4,14 @@ import dev.parley.coordination.config.change.ChangeContext;
 import dev.parley.coordination.config.change.ProposedLayers;
 import dev.parley.coordination.config.change.RefusedChange;
 import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -17,6 +19,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.TypedPrefix;
 import dev.parley.store.data.Version;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigEntry;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The snapshot from which one request computes its changes, and what the caller may do with it.
@@ -45,6 +49,19 @@ record Planning(ChangeContext context, StateSnapshot read, Map<SecretCopies.Copy
 
     static KeyRange range(String prefix) {
         return KeyRange.prefix(Bytes.utf8(prefix));
+    }
+
+    /** Whether all nodes serve the {@link KeyOrder} of a layer, so that one may be stored. */
+    boolean keepsOrders() {
+        return ClusterState.formatLevel(read.view()) >= EntryCodec.LEVEL_OF_INTENDED_CONFIG;
+    }
+
+    /** A user who may write only a part of a layer can still add values there, although not their order. */
+    boolean mayWriteOnlyValues(String prefix, Collection<String> entries) {
+        Predicate<String> mayWrite =
+                entry -> Key.ruleBrokenBy(Bytes.utf8(prefix + entry)).isEmpty()
+                        && context.may(Need.of(Verb.WRITE, AccessKind.CONFIG, Key.of(prefix + entry)));
+        return !mayWrite.test(KeyOrder.ENTRY) && entries.stream().anyMatch(mayWrite);
     }
 
     ProposedLayers storedLayers() {
@@ -73,7 +90,8 @@ record Planning(ChangeContext context, StateSnapshot read, Map<SecretCopies.Copy
 
     boolean isEmpty(String prefix) {
         List<Key> first = new ArrayList<>(1);
-        read.scan(Keyspace.CONFIG, range(prefix), false, (path, live) -> !first.add(path));
+        read.scan(
+                Keyspace.CONFIG, range(prefix), false, (path, live) -> LayerPath.isKeyOrder(path) || !first.add(path));
         return first.isEmpty();
     }
 
@@ -112,13 +130,16 @@ record Planning(ChangeContext context, StateSnapshot read, Map<SecretCopies.Copy
         return new ConfigChange(path, then.map(live -> ConfigEntry.of(live).json()));
     }
 
-    /** The changes that alter a value, with that value as it is now. */
+    /** The changes that alter a value, with that value as it is now. An order that only follows added and deleted values is left out. */
     List<IntentPlan.EntryChange> differences(List<ConfigChange> changes) {
         var budget = new ValueBudget();
         List<IntentPlan.EntryChange> entries = new ArrayList<>();
         for (ConfigChange change : changes) {
             Optional<Bytes> current = current(change.path());
-            if (!current.equals(change.json())) {
+            boolean onlyFollows = changes.size() > 1
+                    && LayerPath.isKeyOrder(change.path())
+                    && !KeyOrder.movesNames(current, change.json());
+            if (!current.equals(change.json()) && !onlyFollows) {
                 entries.add(
                         new IntentPlan.EntryChange(change.path(), budget.show(current), budget.show(change.json())));
             }

@@ -30,8 +30,13 @@ public record Promote(String application, String from, String to, List<String> n
         if (all) {
             promotion.selectAll();
         }
-        Promotion.Result result = promotion.plan(
+        Promotion.Result values = promotion.plan(
                 (json, sourceLayer, targetLayer) -> secrets.copy(planning, json, sourceLayer, targetLayer));
+        List<String> written = values.changes().stream()
+                .map(change -> target.getLast().entryOf(change.path()))
+                .toList();
+        Promotion.Result result =
+                planning.mayWriteOnlyValues(values.layer(), written) ? values : promotion.withOrder(values);
         List<PlanWarning> warnings = new ArrayList<>(result.warnings());
         if (!hasLayer(target, LayerNames::profileOf, to)) {
             warnings.addFirst(new PlanWarning(

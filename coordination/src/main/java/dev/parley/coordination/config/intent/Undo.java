@@ -6,7 +6,9 @@ import dev.parley.coordination.config.change.PastConfig;
 import dev.parley.coordination.config.change.RefusedChange;
 import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.coordination.config.layer.JsonEquality;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.read.StateSnapshot;
+import dev.parley.coordination.json.StrictJson;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.config.ArchivedHistory;
 import dev.parley.store.config.ConfigHistoryItem;
@@ -51,7 +53,11 @@ public record Undo(long revision, String prefix, boolean isLiteral) implements I
                         Optional<Bytes> current = planning.current(path);
                         Optional<Bytes> released = Planning.valueAt(after, path);
                         Optional<Bytes> earlier = Planning.valueAt(before, path);
-                        if (isSame(released, earlier)) {
+                        // Every release that adds a name rewrites the order, which need not block this undo.
+                        if (isSame(released, earlier)
+                                || (LayerPath.isKeyOrder(path)
+                                        && !isSame(current, released)
+                                        && !KeyOrder.movesNames(earlier, released))) {
                             continue;
                         }
                         // The permission comes first, because the outcome of a comparison would test a guess of a
@@ -96,7 +102,12 @@ public record Undo(long revision, String prefix, boolean isLiteral) implements I
     }
 
     private static boolean isSame(Optional<Bytes> left, Optional<Bytes> right) {
-        return left.isPresent() && right.isPresent() ? JsonEquality.same(left.get(), right.get()) : left.equals(right);
+        return left.equals(right)
+                || (left.isPresent()
+                        && right.isPresent()
+                        && JsonEquality.same(left.get(), right.get())
+                        && JsonEquality.sameOrderInLists(
+                                StrictJson.stored(left.get()), StrictJson.stored(right.get())));
     }
 
     private void requireUnchanged(Key path, Optional<Bytes> current, Optional<Bytes> released) {

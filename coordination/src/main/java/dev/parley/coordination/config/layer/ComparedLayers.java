@@ -20,6 +20,9 @@ public record ComparedLayers(List<ConfigLayer> before, List<ConfigLayer> after) 
      * @param changed the paths within their layers that the change writes or deletes
      */
     public ComparedLayers narrowed(Collection<String> changed) {
+        if (changed.contains(KeyOrder.ENTRY)) {
+            return this;
+        }
         List<ConfigLayer> all = new ArrayList<>(before);
         IntStream.range(0, after.size())
                 .filter(this::isChanged)

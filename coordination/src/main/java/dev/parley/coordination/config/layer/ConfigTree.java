@@ -3,9 +3,12 @@ package dev.parley.coordination.config.layer;
 import dev.parley.coordination.json.JsonMembers;
 import dev.parley.coordination.json.StrictJson;
 import dev.parley.store.data.Bytes;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** Values nested by their keys, to be written as JSON or YAML. */
 public final class ConfigTree {
@@ -15,11 +18,32 @@ public final class ConfigTree {
 
     private record Leaf(Bytes json) implements Node {}
 
-    private record Branch(Map<String, Node> children) implements Node {}
+    /** @param places for each key, the first {@linkplain MergedOrder place} among its values; empty if the keys are sorted */
+    private record Branch(Map<String, Node> children, Map<String, Long> places) implements Node {
+        Branch() {
+            this(new TreeMap<>(), new HashMap<>());
+        }
 
-    private final Branch root = new Branch(new TreeMap<>());
+        void place(String key, long place) {
+            if (place != MergedOrder.SORTED) {
+                places.merge(key, place, Math::min);
+            }
+        }
 
-    private ConfigTree() {}
+        void forEach(BiConsumer<String, Node> action) {
+            if (places.isEmpty()) {
+                children.forEach(action);
+                return;
+            }
+            children.entrySet().stream()
+                    .sorted(Comparator.comparingLong(child -> places.getOrDefault(child.getKey(), Long.MAX_VALUE)))
+                    .forEach(child -> action.accept(child.getKey(), child.getValue()));
+        }
+    }
+
+    private final Branch root = new Branch();
+
+    ConfigTree() {}
 
     /**
      * Respelled keys can give both a value {@code log} and a value {@code log/level}, which no tree can nest. The longer name then stands
@@ -28,21 +52,39 @@ public final class ConfigTree {
      * @param values JSON by the keys that lead to it; a name must come before the longer names that begin with it, as in sorted order
      */
     public static ConfigTree of(Map<List<String>, Bytes> values) {
+        return of(values, KeyOrder.NONE);
+    }
+
+    /** As {@link #of(Map)}, for the entries of one layer. */
+    public static ConfigTree of(Map<List<String>, Bytes> values, KeyOrder order) {
+        Map<String, Integer> positions = order.positions();
         ConfigTree tree = new ConfigTree();
-        values.forEach(tree::add);
+        values.forEach((keys, json) -> tree.add(
+                keys,
+                json,
+                order.isEmpty()
+                        ? MergedOrder.SORTED
+                        : 1L
+                                + KeyOrder.nearest(
+                                        keys.stream()
+                                                .reduce(PropertyNames::join)
+                                                .orElseThrow(),
+                                        positions,
+                                        Integer.MAX_VALUE)));
         return tree;
     }
 
-    private void add(List<String> keys, Bytes json) {
+    void add(List<String> keys, Bytes json, long place) {
         Branch branch = root;
         String key = keys.getFirst();
         for (String next : keys.subList(1, keys.size())) {
             Node child = branch.children().get(key);
             if (child == null || child.equals(EMPTY_OBJECT)) {
-                child = new Branch(new TreeMap<>());
+                child = new Branch();
                 branch.children().put(key, child);
             }
             if (child instanceof Branch below) {
+                branch.place(key, place);
                 branch = below;
                 key = next;
             } else {
@@ -50,6 +92,7 @@ public final class ConfigTree {
             }
         }
         branch.children().put(key, new Leaf(json));
+        branch.place(key, place);
     }
 
     public byte[] json() {
@@ -57,7 +100,7 @@ public final class ConfigTree {
     }
 
     private static void write(JsonMembers json, Branch branch) {
-        branch.children().forEach((key, child) -> {
+        branch.forEach((key, child) -> {
             switch (child) {
                 case Branch below -> json.object(key, members -> write(members, below));
                 case Leaf leaf -> json.value(key, leaf.json());
@@ -73,7 +116,7 @@ public final class ConfigTree {
     }
 
     private static void write(ConfigYaml yaml, Branch branch, String indent) {
-        branch.children().forEach((key, child) -> {
+        branch.forEach((key, child) -> {
             yaml.name(indent, key);
             switch (child) {
                 case Branch below -> write(yaml.raw("\n"), below, indent + "  ");

@@ -5,6 +5,7 @@ import dev.parley.store.config.Spellings;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -28,6 +29,7 @@ public final class ConfigVariables {
 
     private final List<Scalar> variables = new ArrayList<>();
     private final List<Clash> clashes = new ArrayList<>();
+    private final Map<String, String> namesByVariable = new HashMap<>();
     private final VariableRivals rivals;
 
     ConfigVariables(List<Property> definitions, List<ConfigLine> lines) {
@@ -80,6 +82,7 @@ public final class ConfigVariables {
         // Lines are sorted by name, so a name in capitals precedes those that differ from it only in case.
         ConfigLine winner = spellings.getFirst();
         variables.add(winner.named(capitals));
+        namesByVariable.put(capitals, spellings.getLast().name());
         for (ConfigLine line : spellings) {
             boolean keepsName = !line.name().equals(capitals) && isVariableName(line.name());
             if (keepsName) {
@@ -109,9 +112,11 @@ public final class ConfigVariables {
         return LineForms.variables(variables, name -> name);
     }
 
-    /** The form {@code env}. It fails in the same cases as {@link #environment}. */
-    String text() {
-        Map<String, String> all = environment();
+    /** The form {@code env}, in the order of the configuration. It fails in the same cases as {@link #environment}. */
+    String text(MergedConfig config) {
+        Map<String, String> all = LineForms.variables(
+                config.inOrder(variables, variable -> namesByVariable.getOrDefault(variable.name(), variable.name())),
+                name -> name);
         return LineForms.env(Maps.filterEntries(
                 all,
                 variable -> isKeptInFile(variable.getKey())

@@ -1,7 +1,9 @@
 package dev.parley.coordination.config.layer;
 
+import com.google.common.collect.Iterables;
 import dev.parley.coordination.json.StrictJson;
 import dev.parley.store.data.Bytes;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.DecimalNode;
 
@@ -12,6 +14,25 @@ public final class JsonEquality {
     /** Ignores white space, escapes and the order of members. */
     public static boolean same(JsonNode left, JsonNode right) {
         return left.equals((one, other) -> sameScalar(one, other) ? 0 : 1, right);
+    }
+
+    /**
+     * Whether the maps inside lists have their keys in the same order. The order of other maps is that of their {@linkplain KeyOrder layer}.
+     *
+     * @param left the {@link #same} as {@code right}
+     */
+    public static boolean sameOrderInLists(JsonNode left, JsonNode right) {
+        return sameOrder(left, right, false);
+    }
+
+    private static boolean sameOrder(JsonNode left, JsonNode right, boolean isInList) {
+        if (left.isArray()) {
+            return IntStream.range(0, left.size())
+                    .allMatch(index -> sameOrder(left.path(index), right.path(index), true));
+        }
+        return (!isInList || Iterables.elementsEqual(left.propertyNames(), right.propertyNames()))
+                && left.propertyStream()
+                        .allMatch(member -> sameOrder(member.getValue(), right.path(member.getKey()), isInList));
     }
 
     /**

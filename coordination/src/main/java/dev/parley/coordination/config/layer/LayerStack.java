@@ -48,7 +48,8 @@ public record LayerStack(long revision, List<ConfigLayer> layers) {
                     .properties()
                     .forEach(entry -> entries.put(
                             entry.getKey(), Bytes.utf8(entry.getValue().toString())));
-            layers.add(new ConfigLayer(layer.path("prefix").stringValue(null), entries));
+            layers.add(
+                    new ConfigLayer(layer.path("prefix").stringValue(null), entries, KeyOrder.of(layer.path("order"))));
         }
         return new LayerStack(root.path("revision").longValue(0), layers);
     }
@@ -59,6 +60,9 @@ public record LayerStack(long revision, List<ConfigLayer> layers) {
             json.objects("layers", layers, (layer, members) -> {
                 members.text("prefix", layer.prefix());
                 members.object("entries", entries -> layer.entries().forEach(entries::value));
+                if (!layer.order().isEmpty()) {
+                    members.value("order", layer.order().json());
+                }
             });
         });
     }

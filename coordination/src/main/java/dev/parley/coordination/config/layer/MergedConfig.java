@@ -1,5 +1,6 @@
 package dev.parley.coordination.config.layer;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.parley.coordination.config.layer.Property.Source;
 import dev.parley.coordination.json.StrictJson;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -44,6 +47,10 @@ public final class MergedConfig {
     private boolean extendsNumberedMap;
 
     private final Naming naming;
+    private final List<KeyOrder> orders = new ArrayList<>();
+
+    /** Only rendering needs the order, and most merges are made for checks. */
+    private final Supplier<MergedOrder> order = Suppliers.memoize(this::mergeOrders);
 
     /** How the keys of an entry become names. */
     private enum Naming {
@@ -92,6 +99,7 @@ public final class MergedConfig {
     }
 
     private void addLayer(ConfigLayer layer, int rank) {
+        orders.add(layer.order());
         int first = definitions.size();
         layer.entries().forEach((entry, json) -> {
             Source source = new Source(layer.prefix(), entry, List.of(), rank);
@@ -188,6 +196,31 @@ public final class MergedConfig {
         return Collections.unmodifiableCollection(byName.values());
     }
 
+    /**
+     * Puts values into the {@linkplain MergedOrder order in which they are served}.
+     *
+     * @param values sorted by name, as the other methods return them
+     */
+    public <T> List<T> inOrder(Collection<T> values, Function<T, String> name) {
+        return order.get().arrange(values, name);
+    }
+
+    /** The orders of the layers, weakest first. */
+    public List<KeyOrder> orders() {
+        return Collections.unmodifiableList(orders);
+    }
+
+    private MergedOrder mergeOrders() {
+        return new MergedOrder(
+                orders,
+                definitions,
+                property -> naming == Naming.PARLEY || property.name().indexOf('[') < 0
+                        ? property.name()
+                        : property.source().keys().stream()
+                                .reduce(PropertyNames::join)
+                                .orElseThrow());
+    }
+
     /** This configuration without the other names. */
     MergedConfig only(Set<String> names) {
         var part = new MergedConfig(naming);
@@ -233,7 +266,7 @@ public final class MergedConfig {
 
     /** The properties nested by their keys, each spelled as in the weakest layer that defines it. */
     public ConfigTree tree() {
-        return shape().tree();
+        return shape().tree(order.get());
     }
 
     /**
@@ -241,7 +274,7 @@ public final class MergedConfig {
      * out only a null that a stronger layer has turned into a section.
      */
     public ConfigTree treeForBinding() {
-        return shape().treeWithBothShapes(byName.values());
+        return shape().treeWithBothShapes(byName.values(), order.get());
     }
 
     /** The names that the {@link #tree} lacks because a stronger layer gives their keys another shape. */
@@ -250,9 +283,12 @@ public final class MergedConfig {
     }
 
     TreeShape shape() {
-        return new TreeShape(definitions, byName.values(), property -> firstSpellings
-                .getOrDefault(property.name(), property.source())
-                .keys());
+        return new TreeShape(definitions, byName.values(), this::spelling);
+    }
+
+    /** The keys that lead to a property in the weakest layer that defines it. */
+    List<String> spelling(Property property) {
+        return firstSpellings.getOrDefault(property.name(), property.source()).keys();
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /**
  * What a change means for one profile of one application.
  *
- * @param values the values that differ, sorted by name
+ * @param values the values that differ, sorted by name, and then the {@linkplain Reordering reordered maps}
  * @param problems why the resulting configuration cannot be delivered
  * @param warnings about the clashes that the change introduces
  */
@@ -45,6 +45,7 @@ public record ProfileEffect(List<ValueChange> values, List<String> problems, Lis
         }
         old.forEach((name, former) -> values.add(new ValueChange(name, former, null)));
         values.sort(Comparator.comparing(ValueChange::name));
+        Reordering.between(before, after).forEach(map -> values.add(map.asValueChange()));
         return List.copyOf(values);
     }
 

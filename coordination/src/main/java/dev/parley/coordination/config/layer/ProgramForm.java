@@ -37,13 +37,15 @@ public enum ProgramForm {
             case FLAT -> flat(config);
             case TREE -> config.tree().json();
             case YAML -> config.tree().yaml().getBytes(StandardCharsets.UTF_8);
-            case PROPERTIES -> new RelaxedProperties(config.lines()).text().getBytes(StandardCharsets.UTF_8);
-            case ENV -> ConfigVariables.of(config).text().getBytes(StandardCharsets.UTF_8);
+            case PROPERTIES ->
+                LineForms.properties(config.inOrder(config.relaxedScalars(), Scalar::name))
+                        .getBytes(StandardCharsets.UTF_8);
+            case ENV -> ConfigVariables.of(config).text(config).getBytes(StandardCharsets.UTF_8);
         };
     }
 
     private static byte[] flat(MergedConfig config) {
-        return JsonMembers.render(
-                json -> config.properties().forEach(property -> json.value(property.name(), property.json())));
+        return JsonMembers.render(json -> config.inOrder(config.properties(), Property::name)
+                .forEach(property -> json.value(property.name(), property.json())));
     }
 }

@@ -44,7 +44,10 @@ public final class StoredLayers {
             if (first.isEmpty()) {
                 return Optional.of(layers);
             }
-            Optional<String> prefix = LayerPath.split(first.getFirst()).map(LayerPath::layer);
+            // An order that has outlived its values is no layer.
+            Optional<String> prefix = LayerPath.split(first.getFirst())
+                    .filter(path -> !LayerPath.isKeyOrder(first.getFirst()))
+                    .map(LayerPath::layer);
             prefix.filter(isWanted).ifPresent(layers::add);
             KeyRange passed = prefix.map(text -> KeyRange.prefix(Bytes.utf8(text)))
                     .orElseGet(() -> KeyRange.single(first.getFirst()));

@@ -1,6 +1,5 @@
 package dev.parley.coordination.config.layer;
 
-import com.google.common.collect.Maps;
 import dev.parley.store.data.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -136,20 +135,26 @@ final class TreeShape {
                                 .anyMatch(placed -> !placed.getKey().equals(spelling.apply(placed.getValue()))));
     }
 
-    ConfigTree tree() {
-        return ConfigTree.of(Maps.transformValues(visible, Property::json));
+    ConfigTree tree(MergedOrder order) {
+        return treeOf(visible, order);
+    }
+
+    private static ConfigTree treeOf(Map<List<String>, Property> properties, MergedOrder order) {
+        var tree = new ConfigTree();
+        properties.forEach((keys, property) -> tree.add(keys, property.json(), order.placeOf(property.name())));
+        return tree;
     }
 
     /** See {@link MergedConfig#treeForBinding}. */
-    ConfigTree treeWithBothShapes(Collection<Property> merged) {
-        Map<List<String>, Bytes> values = new LinkedHashMap<>();
+    ConfigTree treeWithBothShapes(Collection<Property> merged, MergedOrder order) {
+        Map<List<String>, Property> values = new LinkedHashMap<>();
         for (Property property : merged) {
             List<String> keys = keys(property);
             if (!isNull(property) || !hasStrongerSection(property, keys)) {
-                values.put(keys, property.json());
+                values.put(keys, property);
             }
         }
-        return ConfigTree.of(values);
+        return treeOf(values, order);
     }
 
     private boolean hasStrongerSection(Property property, List<String> keys) {

@@ -1,10 +1,12 @@
 package dev.parley.coordination.config.read;
 
 import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.view.ConfigEntry;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +30,9 @@ public final class LayerReader {
     /** What a merged value takes besides its name and its JSON. */
     private static final int PROPERTY_BYTES = 256;
 
+    /** An order is only parsed into names, and takes this much less heap than values of its size. */
+    private static final int ORDER_SHARE = 4;
+
     /** Names are limited separately, so a merge stops growing at about this size. */
     private static final int HEAP_BYTES_MAX = 48 << 20;
 
@@ -43,6 +48,10 @@ public final class LayerReader {
                     .mapToLong(
                             entry -> entry.getKey().length() + entry.getValue().size())
                     .sum();
+            stored += layers.stream()
+                            .mapToLong(layer -> layer.order().json().size())
+                            .sum()
+                    / ORDER_SHARE;
             long names = config.properties().stream()
                     .mapToLong(property -> PROPERTY_BYTES + 2L * property.name().length())
                     .sum();
@@ -68,9 +77,13 @@ public final class LayerReader {
         this.read = read;
     }
 
-    /** The entries of a range in the order of their paths. @param skipped how many leading bytes of each path to leave out */
+    /**
+     * The entries of a range in the order of their paths, without the layers' {@linkplain KeyOrder orders}.
+     *
+     * @param skipped how many leading bytes of each path to leave out
+     */
     public static Map<String, Bytes> entries(StateSnapshot read, KeyRange range, int skipped) {
-        return toMap(new LayerReader(read).scan(range, skipped));
+        return toMap(new LayerReader(read).scan(range, skipped, false));
     }
 
     /**
@@ -84,8 +97,8 @@ public final class LayerReader {
         LayerReader reader = new LayerReader(read);
         Map<String, List<Entry>> stored = new LinkedHashMap<>();
         for (Bytes prefix : prefixes) {
-            List<Entry> entries = reader.scan(KeyRange.prefix(prefix), prefix.size());
-            if (!entries.isEmpty()) {
+            List<Entry> entries = reader.scan(KeyRange.prefix(prefix), prefix.size(), true);
+            if (entries.stream().anyMatch(entry -> !entry.path().equals(KeyOrder.ENTRY))) {
                 stored.put(prefix.utf8(), entries);
             }
         }
@@ -144,9 +157,12 @@ public final class LayerReader {
         return byPath;
     }
 
-    private List<Entry> scan(KeyRange range, int skipped) {
+    private List<Entry> scan(KeyRange range, int skipped, boolean withOrders) {
         List<Entry> entries = new ArrayList<>();
         read.scan(Keyspace.CONFIG, range, false, (key, live) -> {
+            if (LayerPath.isKeyOrder(key) && !(withOrders && key.bytes().size() == skipped + KeyOrder.ENTRY.length())) {
+                return true;
+            }
             Bytes path = key.bytes();
             Bytes json = ConfigEntry.of(live).json();
             String relative = new String(path.unsafeArray(), skipped, path.size() - skipped, StandardCharsets.UTF_8);

@@ -1,6 +1,8 @@
 package dev.parley.client.bind;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -19,6 +21,9 @@ public final class FlatLayers {
     /** Outside brackets, Spring drops a sign and splits a key at its point. */
     private static final Pattern NEEDS_BRACKETS = Pattern.compile("-[0-9]++|[-+]?[0-9]*+\\.[0-9]++([eE][-+]?[0-9]++)?");
 
+    /** @param listedName as the layer's order spells it, which is without Spring's brackets */
+    private record Defined(String listedName, JsonNode value) {}
+
     private FlatLayers() {}
 
     /**
@@ -30,24 +35,49 @@ public final class FlatLayers {
         ObjectNode result = JsonNodeFactory.instance.objectNode();
         ArrayNode flatLayers = result.putArray("layers");
         for (JsonNode layer : layers) {
-            NavigableMap<String, JsonNode> values = new TreeMap<>();
+            NavigableMap<String, Defined> values = new TreeMap<>();
             for (Map.Entry<String, JsonNode> entry : layer.path("entries").properties()) {
-                define(DottedNames.ofEntry(entry.getKey(), FlatLayers::join), entry.getValue(), values);
+                define(
+                        DottedNames.ofEntry(entry.getKey(), FlatLayers::join),
+                        new Defined(DottedNames.ofEntry(entry.getKey()), entry.getValue()),
+                        values);
             }
             ArrayNode properties = flatLayers
                     .addObject()
                     .put("prefix", layer.path("prefix").asString(""))
                     .putArray("properties");
-            values.forEach((name, value) -> spellOut(name, value, false, properties));
+            Map<String, Integer> positions = new HashMap<>();
+            layer.path("order").forEach(name -> positions.putIfAbsent(name.asString(""), positions.size()));
+            values.entrySet().stream()
+                    .sorted(Comparator.comparingInt(
+                            value -> position(value.getValue().listedName(), positions)))
+                    .forEach(value -> spellOut(value.getKey(), value.getValue().value(), false, properties));
         }
         new TreeSet<>(secrets).forEach(result.putArray("secrets")::add);
         return result;
     }
 
+    /** A name that the order lacks has the position of the innermost section that is listed, or else comes last. */
+    private static int position(String name, Map<String, Integer> positions) {
+        for (int end = name.length(); end > 0 && !positions.isEmpty(); ) {
+            Integer position = positions.get(name.substring(0, end));
+            if (position != null) {
+                return position;
+            }
+            end = Math.max(name.lastIndexOf('.', end - 1), name.lastIndexOf('[', end - 1));
+        }
+        return Integer.MAX_VALUE;
+    }
+
     /** A later entry wins. A whole list and separately stored elements replace each other, and never mix. */
-    private static void define(String name, JsonNode value, NavigableMap<String, JsonNode> values) {
-        if (value.isObject()) {
-            value.properties().forEach(member -> define(join(name, member.getKey()), member.getValue(), values));
+    private static void define(String name, Defined value, NavigableMap<String, Defined> values) {
+        if (value.value().isObject()) {
+            value.value()
+                    .properties()
+                    .forEach(member -> define(
+                            join(name, member.getKey()),
+                            new Defined(DottedNames.join(value.listedName(), member.getKey()), member.getValue()),
+                            values));
             return;
         }
         values.remove(withoutIndex(name));

@@ -133,9 +133,7 @@ public final class BindingCache {
             BoundState started = contents.started() == null ? contents.newest() : contents.started();
             contents = new Contents(contents.newest(), started, contents.attempt());
             beforeStart = contents;
-            if (started == null
-                    || stable.isEmpty()
-                    || started.fragments().equals(stable.get().fragments())) {
+            if (started == null || stable.isEmpty() || started.hasValuesOf(stable.get())) {
                 return Optional.empty();
             }
             Attempt attempt = Attempt.with(stable.get());
@@ -264,7 +262,7 @@ public final class BindingCache {
 
     private JsonNode encode(BoundState newest, @Nullable BoundState started, @Nullable Attempt attempt) {
         ObjectNode json = encode(newest);
-        if (started != null && !started.fragments().equals(newest.fragments())) {
+        if (started != null && !started.hasValuesOf(newest)) {
             json.set("started", encode(started));
         }
         if (attempt != null) {

@@ -26,6 +26,11 @@ public record BoundState(long revision, List<JsonNode> fragments, Map<String, St
         secrets = Set.copyOf(secrets);
     }
 
+    /** Unlike {@link JsonNode#equals}, this takes a map whose keys have another order for a different value. */
+    public boolean hasValuesOf(BoundState other) {
+        return fragments.equals(other.fragments) && fragments.toString().equals(other.fragments.toString());
+    }
+
     /** Returns the SHA-256 digest in hexadecimal. */
     public static String digest(byte[] content) {
         try {

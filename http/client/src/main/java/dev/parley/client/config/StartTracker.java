@@ -32,7 +32,7 @@ public final class StartTracker {
         Map<String, ?> current = Map.copyOf(pending.get());
         if (isStable) {
             pendingWhenStable = current;
-            if (startedOnTrial != null && startedOnTrial.fragments().equals(state.fragments())) {
+            if (startedOnTrial != null && startedOnTrial.hasValuesOf(state)) {
                 cache.started(state);
             }
             startedOnTrial = null;

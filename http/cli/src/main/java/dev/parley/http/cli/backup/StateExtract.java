@@ -1,5 +1,6 @@
 package dev.parley.http.cli.backup;
 
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.api.kv.BulkLine;
 import dev.parley.http.cli.kv.LeasedKeys;
@@ -9,12 +10,16 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.LeaseId;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigEntry;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -62,7 +67,7 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
     /** Returns a tree whose paths are relative to the prefix. Values keep their stored text. */
     ObjectNode configuration(Consumer<String> warnings) {
         ObjectNode root = Endpoint.JSON.createObjectNode();
-        forEachWritten(Keyspace.CONFIG, (path, version) -> {
+        configurationInOrder().forEach((path, version) -> {
             String relative = path.toString().substring(prefix.length());
             List<String> keys = PropertyNames.keys(relative);
             ObjectNode parent = root;
@@ -81,8 +86,34 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
                         + " is an object; unless that entry still exists, config apply stores each member as an entry");
             }
         });
-        forEachDeleted(Keyspace.CONFIG, path -> omissions.accept("the deletion of " + path));
+        forEachDeleted(Keyspace.CONFIG, path -> {
+            if (!LayerPath.isKeyOrder(path)) {
+                omissions.accept("the deletion of " + path);
+            }
+        });
         return root;
+    }
+
+    /** The entries of each layer are in the layer's order, which {@code config apply} takes from the file again. */
+    private Map<Key, Version.Live> configurationInOrder() {
+        Map<String, Map<String, Version.Live>> byLayer = new LinkedHashMap<>();
+        forEachWritten(Keyspace.CONFIG, (path, version) -> {
+            if (!LayerPath.isKeyOrder(path)) {
+                String layer = LayerPath.of(path).map(LayerPath::layer).orElse("");
+                byLayer.computeIfAbsent(layer, absent -> new LinkedHashMap<>())
+                        .put(path.toString().substring(layer.length()), version);
+            }
+        });
+        Map<Key, Version.Live> entries = new LinkedHashMap<>();
+        byLayer.forEach((layer, versions) -> {
+            KeyOrder order = state.liveAt(Keyspace.CONFIG, Key.of(layer + KeyOrder.ENTRY), revision)
+                    .filter(live -> !layer.isEmpty())
+                    .map(live -> new KeyOrder(ConfigEntry.of(live).json()))
+                    .orElse(KeyOrder.NONE);
+            order.sorted(versions.keySet())
+                    .forEach(entry -> entries.put(Key.of(layer + entry), Objects.requireNonNull(versions.get(entry))));
+        });
+        return entries;
     }
 
     private void forEachWritten(Keyspace keyspace, BiConsumer<Key, Version.Live> action) {

@@ -125,7 +125,7 @@ final class IntendedChangeTest {
         admin("config apply " + files + " --env live");
 
         assertEquals(
-                "{\"DEBUG\":false,\"cart.open\":false,\"count\":\"2\",\"old\":\"false\",\"own\":\"true\",\"shared\":false,\"word\":\"false\"}",
+                "{\"cart.open\":false,\"shared\":false,\"old\":\"false\",\"word\":\"false\",\"count\":\"2\",\"own\":\"true\",\"DEBUG\":false}",
                 stored("shop/live/"));
         admin("config plan " + files + " --env live --exit-code");
     }

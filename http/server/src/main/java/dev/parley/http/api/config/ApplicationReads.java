@@ -27,6 +27,7 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Lazy;
 import dev.parley.store.rollout.PathTrail;
 import java.util.LinkedHashMap;
@@ -300,7 +301,7 @@ public final class ApplicationReads {
                         (path, trail) ->
                                 empty[0] = PathTrail.of(trail).running().isEmpty());
         if (empty[0]) {
-            read.scan(Keyspace.CONFIG, layer, false, (path, entry) -> empty[0] = false);
+            read.scan(Keyspace.CONFIG, layer, false, (path, entry) -> empty[0] = LayerPath.isKeyOrder(path));
         }
         return empty[0];
     }
@@ -315,7 +316,7 @@ public final class ApplicationReads {
                 throw Problem.of(ProblemType.KEY_MISSING, path + " cannot be opened. " + failure.sentence());
             }
         });
-        return new ConfigLayer(layer.prefix(), opened);
+        return new ConfigLayer(layer.prefix(), opened, layer.order());
     }
 
     /**

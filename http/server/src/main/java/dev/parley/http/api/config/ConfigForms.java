@@ -1,6 +1,8 @@
 package dev.parley.http.api.config;
 
+import com.google.common.collect.Maps;
 import dev.parley.coordination.config.layer.ConfigTree;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.LineForms;
 import dev.parley.coordination.config.layer.ProgramForm;
 import dev.parley.coordination.config.layer.PropertyNames;
@@ -12,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -26,8 +29,8 @@ final class ConfigForms {
         Function<String, List<String>> keys = path -> List.of(path.split("/", -1));
         return switch (form) {
             case FLAT -> flat(entries);
-            case TREE -> tree(entries, keys).json();
-            case YAML -> utf8(tree(entries, keys).yaml());
+            case TREE -> tree(entries, keys, KeyOrder.NONE).json();
+            case YAML -> utf8(tree(entries, keys, KeyOrder.NONE).yaml());
             case PROPERTIES -> utf8(LineForms.properties(scalars(entries, path -> path.replace('/', '.'))));
             // The released names have an underscore for a closing bracket, which the names of layers leave out.
             case ENV -> utf8(LineForms.env(scalars(entries, path -> path.replace(']', '_'))));
@@ -35,11 +38,17 @@ final class ConfigForms {
     }
 
     /** Renders entries under their paths relative to the prefix, with the escapes of keys resolved where the form nests them. */
-    static byte[] relative(ProgramForm form, Map<String, Bytes> entries) {
+    static byte[] relative(ProgramForm form, Map<String, Bytes> entries, KeyOrder order) {
         return switch (form) {
-            case FLAT -> flat(entries);
-            case TREE -> tree(entries, PropertyNames::keys).json();
-            case YAML -> utf8(tree(entries, PropertyNames::keys).yaml());
+            case FLAT ->
+                flat(
+                        order.isEmpty()
+                                ? entries
+                                : Maps.toMap(
+                                        order.sorted(entries.keySet()),
+                                        path -> Objects.requireNonNull(entries.get(path))));
+            case TREE -> tree(entries, PropertyNames::keys, order).json();
+            case YAML -> utf8(tree(entries, PropertyNames::keys, order).yaml());
             case PROPERTIES, ENV -> throw new IllegalArgumentException(form + " is rendered from merged names");
         };
     }
@@ -55,10 +64,10 @@ final class ConfigForms {
         return json.end().toBytes();
     }
 
-    private static ConfigTree tree(Map<String, Bytes> entries, Function<String, List<String>> keys) {
+    private static ConfigTree tree(Map<String, Bytes> entries, Function<String, List<String>> keys, KeyOrder order) {
         Map<List<String>, Bytes> values = new LinkedHashMap<>();
         entries.forEach((path, json) -> values.put(keys.apply(path), json));
-        return ConfigTree.of(values);
+        return ConfigTree.of(values, order);
     }
 
     private static List<Scalar> scalars(Map<String, Bytes> entries, UnaryOperator<String> naming) {

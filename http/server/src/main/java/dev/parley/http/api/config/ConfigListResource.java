@@ -1,7 +1,10 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.KeyOrder;
+import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.coordination.config.read.LayerReader;
@@ -21,6 +24,8 @@ import dev.parley.http.message.Problem;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.Keyspace;
+import dev.parley.store.view.ConfigEntry;
 import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -109,11 +114,18 @@ public final class ConfigListResource implements Resource {
                     ConfigReads.bounded(read, () -> LayerReader.merge(read, List.of(folder), reserveHeap));
             return new Listing(
                     merged.layers(),
-                    () -> ConfigForms.relativeLines(form, merged.config().scalars()));
+                    () -> ConfigForms.relativeLines(
+                            form, merged.config().inOrder(merged.config().scalars(), Scalar::name)));
         }
         Map<String, Bytes> entries =
                 ConfigReads.bounded(read, () -> LayerReader.entries(read, KeyRange.prefix(folder), folder.size()));
-        return new Listing(List.of(new ConfigLayer("", entries)), () -> ConfigForms.relative(form, entries));
+        KeyOrder order = LayerNames.isLayer(folder.utf8())
+                ? read.get(Keyspace.CONFIG, Key.of(folder.utf8() + KeyOrder.ENTRY))
+                        .map(live -> new KeyOrder(ConfigEntry.of(live).json()))
+                        .orElse(KeyOrder.NONE)
+                : KeyOrder.NONE;
+        return new Listing(
+                List.of(new ConfigLayer("", entries, order)), () -> ConfigForms.relative(form, entries, order));
     }
 
     private static Listing absolute(OpenRead read, KeyRange range, ProgramForm form) {

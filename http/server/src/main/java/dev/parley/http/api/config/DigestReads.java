@@ -3,6 +3,7 @@ package dev.parley.http.api.config;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.http.api.instance.InstanceReads;
 import dev.parley.http.api.instance.InstanceRegistry;
 import dev.parley.http.api.instance.SessionRead;
@@ -144,8 +145,11 @@ public final class DigestReads {
             // The lengths keep different contents from running together into the same bytes.
             BinaryWriter out = new BinaryWriter(1 << 12)
                     .text(layer.prefix())
-                    .i32(layer.entries().size());
+                    .i32(layer.entries().size() + (layer.order().isEmpty() ? 0 : 1));
             layer.entries().forEach((path, json) -> out.text(path).longBytes(json));
+            if (!layer.order().isEmpty()) {
+                out.text(KeyOrder.ENTRY).longBytes(layer.order().json());
+            }
             digest.putBytes(out.toBytes().unsafeArray());
         }
         return digest.hash().toString().substring(0, DIGEST_DIGITS);

@@ -181,7 +181,7 @@ public final class MergeCache {
                     .filter(entry -> merged.rivals().contains(layer.prefix() + entry))
                     .forEach(entry -> hashes.merge(layer.prefix(), entry.hashCode(), (hash, next) -> 31 * hash + next));
         }
-        merged.layers().forEach(layer -> layer.entries()
+        merged.layers().forEach(layer -> layer.stored()
                 .forEach((entry, json) -> hashes.merge(
                         layer.prefix(),
                         Hashing.murmur3_32_fixed()

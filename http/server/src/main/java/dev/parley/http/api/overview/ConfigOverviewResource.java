@@ -30,6 +30,7 @@ import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.ProfilePaths;
 import dev.parley.store.view.Protections;
 import io.javalin.http.Context;
@@ -175,7 +176,7 @@ public final class ConfigOverviewResource implements Resource {
 
     private static boolean isEmpty(OpenRead read, String layer) {
         boolean[] isEmpty = {true};
-        read.scan(Keyspace.CONFIG, range(layer), false, (path, entry) -> isEmpty[0] = false);
+        read.scan(Keyspace.CONFIG, range(layer), false, (path, entry) -> isEmpty[0] = LayerPath.isKeyOrder(path));
         return isEmpty[0];
     }
 

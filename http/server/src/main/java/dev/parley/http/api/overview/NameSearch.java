@@ -11,6 +11,7 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.view.ConfigEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -87,6 +88,9 @@ final class NameSearch {
             if (examinedBytes > BYTES_MAX) {
                 isTruncated = true;
                 return false;
+            }
+            if (LayerPath.isKeyOrder(path)) {
+                return true;
             }
             Bytes json = ConfigEntry.of(entry).json();
             examinedBytes += BYTES_PER_ENTRY + json.size();

@@ -2,6 +2,7 @@ package dev.parley.http.api.plan;
 
 import com.google.common.base.CharMatcher;
 import dev.parley.coordination.config.edit.EntryPaths;
+import dev.parley.coordination.config.edit.FileOrder;
 import dev.parley.coordination.config.edit.FileValue;
 import dev.parley.coordination.config.edit.ValueAssignment;
 import dev.parley.coordination.config.edit.WantedLayer;
@@ -110,7 +111,7 @@ public final class IntentReader {
     }
 
     private static WantedLayer layer(JsonObject body) {
-        String prefix = body.only(List.of("prefix", "files", "objects", "verbatim", "prune"))
+        String prefix = body.only(List.of("prefix", "files", "objects", "verbatim", "prune", "order", "reorder"))
                 .requiredText("prefix");
         if (PathKeys.prefixOfField(body.pointer("prefix"), prefix).size() > 0 && !prefix.endsWith("/")) {
             throw Problem.field(body.pointer("prefix"), "prefix must be empty or end with a slash.");
@@ -123,7 +124,17 @@ public final class IntentReader {
         body.objects("files", FILES_PER_LAYER_MAX).forEach(file -> addValues(file, body.flag("verbatim"), values));
         List<String> objects = body.texts("objects", Limits.CHANGES_PER_PROPOSAL_MAX);
         objects.forEach(path -> requireBounded(body.pointer("objects"), path));
-        return new WantedLayer(prefix, values, objects, body.flag("verbatim"), body.flag("prune"));
+        List<String> order = body.texts("order", values.size());
+        if (body.has("order") && !values.keySet().equals(new HashSet<>(order))) {
+            throw Problem.field(body.pointer("order"), "order must list the path of each value of the files once.");
+        }
+        return new WantedLayer(
+                prefix,
+                values,
+                objects,
+                body.flag("verbatim"),
+                body.flag("prune"),
+                new FileOrder(order, body.flag("reorder")));
     }
 
     private static void addValues(JsonObject file, boolean isVerbatim, NavigableMap<String, FileValue> into) {

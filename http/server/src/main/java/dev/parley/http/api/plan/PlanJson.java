@@ -12,6 +12,7 @@ import dev.parley.coordination.config.intent.Planner;
 import dev.parley.coordination.config.intent.ReviewPlan;
 import dev.parley.coordination.config.intent.RolloutList;
 import dev.parley.coordination.config.intent.ValueBudget;
+import dev.parley.coordination.config.layer.Reordering;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.config.ChangeJson;
@@ -78,7 +79,7 @@ final class PlanJson {
         for (int i = 0; i < files.layers().size(); i++) {
             writeLayer(files.layers().get(i).prefix(), comparison.layers().get(i));
         }
-        json.endArray();
+        json.endArray().name("keeps_order").bool(comparison.keepsOrders());
         List.of("entries", "rollouts", "warnings")
                 .forEach(list -> json.name(list).array().endArray());
         return comparison.revision();
@@ -104,6 +105,15 @@ final class PlanJson {
                 "deletes",
                 List.copyOf(Maps.filterValues(diff.writes(), JsonNode::isMissingNode)
                         .keySet()));
+        json.name("reordered").array();
+        for (Reordering map : diff.reorderings()) {
+            json.object().name("name").text(map.name());
+            ConfigJson.texts(json, "from", map.from());
+            ConfigJson.texts(json, "to", map.to());
+            json.end();
+        }
+        json.endArray();
+        ConfigJson.texts(json, "unordered", diff.unordered());
         json.end();
     }
 

@@ -1,17 +1,22 @@
 package dev.parley.http.api.spring;
 
 import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.LineForms;
 import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.coordination.config.layer.ProgramForm;
+import dev.parley.coordination.config.layer.Property;
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.store.data.Bytes;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,18 +69,49 @@ record SpringFile(String applications, String profiles, ProgramForm form) {
         List<Scalar> stored = form == ProgramForm.PROPERTIES ? merged.relaxedScalars() : merged.scalars();
         List<Scalar> scalars = resolvesPlaceholders ? SpringPlaceholders.resolve(stored) : stored;
         if (form == ProgramForm.PROPERTIES) {
-            return LineForms.properties(scalars).getBytes(StandardCharsets.UTF_8);
+            return LineForms.properties(merged.inOrder(scalars, Scalar::name)).getBytes(StandardCharsets.UTF_8);
         }
-        ObjectNode root = JsonNodeFactory.instance.objectNode();
-        scalars.stream().sorted(Comparator.comparing(Scalar::name)).forEach(scalar -> insert(root, scalar));
+        ObjectNode sorted = JsonNodeFactory.instance.objectNode();
+        Map<String, List<String>> keysByName = new HashMap<>();
+        scalars.stream()
+                .sorted(Comparator.comparing(Scalar::name))
+                .forEach(scalar -> keysByName.put(scalar.name(), insert(sorted, scalar)));
+        boolean isOrdered = !merged.orders().stream().allMatch(KeyOrder::isEmpty);
+        ObjectNode root = isOrdered ? nest(merged.inOrder(scalars, Scalar::name), keysByName) : sorted;
         Map<String, Bytes> entries = new LinkedHashMap<>();
         root.forEachEntry((key, value) -> entries.put(
                 PropertyNames.escape(key), Bytes.utf8(withLists(value).toString())));
-        return form.render(MergedConfig.of(List.of(new ConfigLayer("", entries))));
+        var document = new ConfigLayer("", entries);
+        if (isOrdered) {
+            List<String> names = MergedConfig.of(List.of(document)).definitions().stream()
+                    .map(Property::name)
+                    .toList();
+            document = new ConfigLayer("", entries, KeyOrder.of(names));
+        }
+        return form.render(MergedConfig.of(List.of(document)));
     }
 
-    /** If a prefix of the name already has a value, as {@code org} may for {@code org.shop}, the remainder becomes one key beside it. */
-    private static void insert(ObjectNode root, Scalar scalar) {
+    /** Builds the tree again in another order. Only sorted names can be split into keys, because a shorter name must come first. */
+    private static ObjectNode nest(List<Scalar> scalars, Map<String, List<String>> keysByName) {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        for (Scalar scalar : scalars) {
+            List<String> keys = Objects.requireNonNull(keysByName.get(scalar.name()));
+            ObjectNode parent = root;
+            for (String key : keys.subList(0, keys.size() - 1)) {
+                parent = parent.get(key) instanceof ObjectNode section ? section : parent.putObject(key);
+            }
+            parent.set(keys.getLast(), scalar.value());
+        }
+        return root;
+    }
+
+    /**
+     * If a prefix of the name already has a value, as {@code org} may for {@code org.shop}, the remainder becomes one key beside it.
+     *
+     * @return the keys that lead to the value
+     */
+    private static List<String> insert(ObjectNode root, Scalar scalar) {
+        List<String> keys = new ArrayList<>();
         String name = scalar.name();
         ObjectNode parent = root;
         int start = 0;
@@ -87,9 +123,12 @@ record SpringFile(String applications, String profiles, ProgramForm form) {
                 break;
             }
             parent = parent.withObjectProperty(key.group());
+            keys.add(key.group());
             start = name.charAt(key.end()) == '.' ? key.end() + 1 : key.end();
         }
-        parent.set(name.substring(start), scalar.value());
+        keys.add(name.substring(start));
+        parent.set(keys.getLast(), scalar.value());
+        return keys;
     }
 
     /** Turns each object whose keys are exactly {@code [0]} to {@code [n]} into a list. */

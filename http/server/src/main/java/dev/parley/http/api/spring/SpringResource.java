@@ -93,7 +93,11 @@ public final class SpringResource implements Protocol {
         Params params = request.someParams(List.of("resolvePlaceholders"));
         boolean resolves = !params.has("resolvePlaceholders") || params.flag("resolvePlaceholders");
         return serve(request, names(file.applications()), names(file.profiles()), layers -> Answer.of(200)
-                .stored(file.mediaType(), file.render(layers.stack().layers(), resolves)));
+                .stored(
+                        file.mediaType(),
+                        layers.body(
+                                "spring " + file.form() + " " + resolves,
+                                () -> file.render(layers.stack().layers(), resolves))));
     }
 
     private static void requireLabel(String label) {
@@ -176,7 +180,8 @@ public final class SpringResource implements Protocol {
                     .text(sourceName(layer.prefix()))
                     .name("source")
                     .object();
-            List<Scalar> scalars = MergedConfig.forSpring(List.of(layer)).scalars();
+            MergedConfig alone = MergedConfig.forSpring(List.of(layer));
+            List<Scalar> scalars = alone.inOrder(alone.scalars(), Scalar::name);
             for (Scalar scalar : scalars) {
                 json.member(scalar.name()).json(scalar.value().toString());
             }

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 
 /** The changes of keys, one revision a message. */
 final class KeyFeed implements WatchFeed {
-    private record SegmentId(WatchEvents events, Step.Changed changed, int first) {}
+    private record SegmentId(WatchEvents events, Step.Changed changed, int first, boolean isSingleKey) {}
 
     private final WatchCursor cursor;
     private final WatchEvents events;
@@ -137,7 +137,10 @@ final class KeyFeed implements WatchFeed {
     }
 
     private EventOutput.Source segment(Step.Changed changed, int first, EventOutput output) {
-        Optional<Object> id = dependsOnCaller() ? Optional.empty() : Optional.of(new SegmentId(events, changed, first));
+        Optional<Object> id = dependsOnCaller()
+                ? Optional.empty()
+                : Optional.of(
+                        new SegmentId(events, changed, first, range().onlyKey().isPresent()));
         return new EventOutput.Source(id, changed.revision(), view -> {
             MapView visible = redactor.isPresent() ? redactor.get().redact(view, view) : view;
             List<Key> keys = changed.keys(view);
@@ -145,7 +148,8 @@ final class KeyFeed implements WatchFeed {
             if (renderedMeanwhile.isPresent()) {
                 return renderedMeanwhile.get();
             }
-            return Turns.exempt(() -> events.render(visible, changed.revision(), keys, first, this::isReadable));
+            return Turns.exempt(() -> events.render(
+                    visible, changed.revision(), keys, first, key -> isReadable(key) && events.includes(range(), key)));
         });
     }
 }

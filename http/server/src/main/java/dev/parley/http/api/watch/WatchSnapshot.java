@@ -70,6 +70,9 @@ record WatchSnapshot(KeyRange range, WatchEvents events, long revision) {
 
         @Override
         public boolean visit(Key key, Version.Live version) {
+            if (!snapshot.events().includes(snapshot.range(), key)) {
+                return true;
+            }
             hasMore = isLastUnwritten || count == ITEMS_MAX;
             if (hasMore) {
                 return false;

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.files;
 
 import com.google.common.collect.Maps;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
@@ -73,7 +74,12 @@ public final class ConfigExportCommand extends AskingCommand {
         if (opensSecrets) {
             entries.replaceAll((path, value) -> SealedText.occursIn(value) ? open(path, value, revision) : value);
         }
-        Map<String, String> files = ExportFiles.of(entries, manifest);
+        Map<String, String> files = ExportFiles.of(
+                entries,
+                prefix -> StoredOrders.read(this, prefix, revision)
+                        .map(KeyOrder::of)
+                        .orElse(KeyOrder.NONE),
+                manifest);
         write(files);
         files.keySet().forEach(result.putArray("files").add(ExportManifest.NAME)::add);
         warnings.forEach(warning -> warn(result, warning));

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.config.files;
 
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.cli.shared.client.SharedJson;
@@ -7,11 +8,14 @@ import dev.parley.http.node.config.ConfigException;
 import dev.parley.store.data.Key;
 import dev.parley.store.view.ApplicationSchemas;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -37,8 +41,13 @@ final class ExportFiles {
         this.manifest = manifest;
     }
 
-    /** Returns the contents of the files by their names, and adds everything else to the manifest. */
-    static Map<String, String> of(Map<String, JsonNode> entries, ExportManifest manifest) {
+    /**
+     * Returns the contents of the files by their names, and adds everything else to the manifest.
+     *
+     * @param orders returns the order of the layer with a prefix
+     */
+    static Map<String, String> of(
+            Map<String, JsonNode> entries, Function<String, KeyOrder> orders, ExportManifest manifest) {
         Map<String, Map<String, JsonNode>> groups = ExportManifest.byPrefix(entries);
         groups.keySet().stream()
                 .filter(LayerNames::isLayer)
@@ -49,23 +58,26 @@ final class ExportFiles {
                 .forEach(manifest.profiles()::add);
         var export = new ExportFiles(manifest);
         groups.forEach((prefix, values) -> {
-            if (!LayerNames.isLayer(prefix) || !export.addLayer(prefix, values)) {
+            if (!LayerNames.isLayer(prefix) || !export.addLayer(prefix, values, orders.apply(prefix))) {
                 values.forEach((path, value) -> export.addEntry(prefix + path, value));
             }
         });
         return export.files;
     }
 
-    private boolean addLayer(String prefix, Map<String, JsonNode> values) {
+    private boolean addLayer(String prefix, Map<String, JsonNode> values, KeyOrder order) {
+        Map<String, JsonNode> members = new HashMap<>();
         ObjectNode expected = JsonNodeFactory.instance.objectNode();
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         values.forEach((path, value) -> {
             expected.set(prefix + path, value);
-            insert(tree, PropertyNames.keys(path), value.deepCopy());
+            addMembers(path, value, members);
             if (isSection(value)) {
                 manifest.objects().add(prefix + path);
             }
         });
+        order.sorted(members.keySet())
+                .forEach(path -> insert(tree, PropertyNames.keys(path), Objects.requireNonNull(members.get(path))));
         String profile = LayerNames.profileOf(prefix);
         String stem = LayerNames.applicationOf(prefix) + (profile.equals(LayerNames.BASE) ? "" : "-" + profile);
         // A long path nests deeper than JsonNode.toPrettyString allows.
@@ -74,6 +86,14 @@ final class ExportFiles {
                         stem + ".json",
                         SharedJson.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(tree) + "\n",
                         expected);
+    }
+
+    private static void addMembers(String path, JsonNode value, Map<String, JsonNode> into) {
+        if (isSection(value)) {
+            value.forEachEntry((key, member) -> addMembers(path + "/" + PropertyNames.escape(key), member, into));
+        } else {
+            into.put(path, value.deepCopy());
+        }
     }
 
     private void addEntry(String path, JsonNode value) {

@@ -39,8 +39,15 @@ record FileDiff(FileLayer files, LayerDiff diff) {
             Function<String, Map<String, JsonNode>> stored,
             Predicate<String> mayRead,
             boolean prunes) {
-        List<WantedLayer> wanted =
-                files.stream().map(layer -> layer.wanted(prunes)).toList();
+        return between(files, stored, mayRead, layer -> layer.wanted(prunes));
+    }
+
+    static List<FileDiff> between(
+            List<FileLayer> files,
+            Function<String, Map<String, JsonNode>> stored,
+            Predicate<String> mayRead,
+            Function<FileLayer, WantedLayer> wanting) {
+        List<WantedLayer> wanted = files.stream().map(wanting).toList();
         var comparison = new LayeredComparison(wanted, stored, mayRead);
         try {
             return IntStream.range(0, files.size())

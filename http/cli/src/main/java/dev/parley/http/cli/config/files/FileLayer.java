@@ -67,6 +67,19 @@ public final class FileLayer {
         return new WantedLayer(prefix, values(), objectEntries, isVerbatim, prunes && !isVerbatim);
     }
 
+    /** The paths of the values. As on Spring's server, a name that a later document overrides keeps its place. */
+    List<String> order() {
+        Map<String, Integer> positions = new HashMap<>();
+        documents.forEach(document ->
+                document.forEach(value -> positions.putIfAbsent(PropertyNames.of(value.path()), positions.size())));
+        Map<String, Integer> byPath = Maps.toMap(
+                values().keySet(), path -> positions.getOrDefault(PropertyNames.of(path), Integer.MAX_VALUE));
+        return byPath.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     void replaceValues(Function<FileValue, JsonNode> replacement) {
         settings.values()
                 .forEach(setting -> setting.replaceAll(

@@ -55,6 +55,12 @@ final class FileOptions {
     boolean pruneLayers;
 
     @Option(
+            names = "--order",
+            description =
+                    "Give the order of the files also to the stored maps that are still sorted and do not change.")
+    boolean reorders;
+
+    @Option(
             names = "--service",
             converter = OneLine.class,
             paramLabel = "<service>",

@@ -35,6 +35,11 @@ record FilePlan(List<FileDiff> layers, List<SchemaChange> schemas, List<SchemaCh
                         .flatMap(layer -> layer.items().stream())
                         .filter(item -> item.kind() == kind)
                         .count()
+                + layers.stream()
+                        .mapToLong(layer -> kind == LayerDiff.Kind.CHANGE
+                                ? layer.diff().reorderings().size()
+                                : 0)
+                        .sum()
                 + allSchemas().stream().filter(schema -> schema.kind() == kind).count();
     }
 
@@ -44,8 +49,8 @@ record FilePlan(List<FileDiff> layers, List<SchemaChange> schemas, List<SchemaCh
 
     /** Whether a release is needed. */
     boolean hasChanges() {
-        return count(LayerDiff.Kind.ADD) + count(LayerDiff.Kind.CHANGE) + count(LayerDiff.Kind.DELETE)
-                > prefixSchemas.size();
+        return !schemas.isEmpty()
+                || layers.stream().anyMatch(layer -> !layer.writes().isEmpty());
     }
 
     /**

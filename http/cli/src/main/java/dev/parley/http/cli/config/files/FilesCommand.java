@@ -1,6 +1,9 @@
 package dev.parley.http.cli.config.files;
 
 import dev.parley.coordination.config.change.Doubt;
+import dev.parley.coordination.config.edit.FileOrder;
+import dev.parley.coordination.config.edit.WantedLayer;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.ChangingCommand;
@@ -153,11 +156,46 @@ abstract class FilesCommand extends ChangingCommand {
     }
 
     private List<FileDiff> compare(List<FileLayer> layers, StoredEntries stored) {
-        Optional<NodeComparison> comparison = NodeComparison.request(this, layers, options.prune);
+        if (options.reorders && !keepsOrder(layers)) {
+            throw new CommandFailure(
+                    ExitCode.FAILED, "--order works only for layers, and only after all nodes have been upgraded");
+        }
+        Optional<NodeComparison> comparison = NodeComparison.request(this, layers, this::inOrder);
         revision = revision.or(() -> comparison.map(NodeComparison::revision));
-        return comparison
-                .map(NodeComparison::layers)
-                .orElseGet(() -> FileDiff.between(layers, stored::below, stored::mayRead, options.prune));
+        List<FileDiff> diffs = comparison.map(NodeComparison::layers).orElseGet(() -> compareHere(layers, stored));
+        diffs.forEach(diff -> PlanReport.unordered(diff).ifPresent(this::note));
+        return diffs;
+    }
+
+    private List<FileDiff> compareHere(List<FileLayer> layers, StoredEntries stored) {
+        return keepsOrder(layers)
+                ? FileDiff.between(layers, prefix -> withOrder(stored, prefix), stored::mayRead, this::inOrder)
+                : FileDiff.between(layers, stored::below, stored::mayRead, options.prune);
+    }
+
+    private boolean keepsOrder(List<FileLayer> layers) {
+        return layers.stream()
+                .map(FileLayer::prefix)
+                .filter(LayerNames::isLayer)
+                .findFirst()
+                .filter(prefix -> NodeComparison.keepsOrder(this, prefix))
+                .isPresent();
+    }
+
+    private WantedLayer inOrder(FileLayer layer) {
+        WantedLayer wanted = layer.wanted(options.prune);
+        return LayerNames.isLayer(layer.prefix())
+                ? wanted.inOrder(new FileOrder(layer.order(), options.reorders))
+                : wanted;
+    }
+
+    private Map<String, JsonNode> withOrder(StoredEntries stored, String prefix) {
+        Map<String, JsonNode> entries = stored.below(prefix);
+        if (!entries.isEmpty()) {
+            StoredOrders.read(this, prefix, revision.orElseThrow())
+                    .ifPresent(order -> entries.put(KeyOrder.ENTRY, order));
+        }
+        return entries;
     }
 
     /** A schema is never pruned, because another team may have stored it to constrain these files. */
@@ -204,7 +242,8 @@ abstract class FilesCommand extends ChangingCommand {
         for (UnfilledLayer layer :
                 UnfilledLayer.among(storedLayers, files, options.profiles, options.namesOnlyDirectories())) {
             if (layer.isCovered()) {
-                FileDiff deletion = FileDiff.between(new FileLayer(layer.prefix()), stored.below(layer.prefix()), true);
+                FileDiff deletion =
+                        FileDiff.between(new FileLayer(layer.prefix()), withOrder(stored, layer.prefix()), true);
                 // A layer of nothing but secrets normally has no file.
                 if (deletion.writes().isEmpty()) {
                     continue;

@@ -2,10 +2,13 @@ package dev.parley.http.cli.config.files;
 
 import dev.parley.coordination.config.edit.LayerDiff.Item;
 import dev.parley.coordination.config.edit.LayerDiff.Kind;
+import dev.parley.coordination.config.layer.Reordering;
 import dev.parley.store.data.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,6 +17,7 @@ import tools.jackson.databind.node.StringNode;
 /** Writes a plan for people and for programs. Neither form shows sealed text. */
 public final class PlanReport {
     private static final int PATH_CHARS_MAX = 200;
+    private static final int NAMES_SHOWN_MAX = 10;
 
     private PlanReport() {}
 
@@ -21,12 +25,15 @@ public final class PlanReport {
         var secrets = new PlanSecrets(plan);
         List<String> lines = new ArrayList<>();
         for (FileDiff layer : plan.layers()) {
-            if (!layer.items().isEmpty()) {
+            if (!layer.items().isEmpty() || !layer.diff().reorderings().isEmpty()) {
                 String prefix = layer.files().prefix();
                 lines.add(layer.files().origin() + " -> " + (prefix.isEmpty() ? "/" : prefix));
                 layer.items().stream()
                         .flatMap(item -> lines(secrets.redactForDisplay(item)).stream())
                         .forEach(line -> lines.add("  " + line));
+                layer.diff()
+                        .reorderings()
+                        .forEach(map -> lines.add("  ~ " + shown(map.label()) + "  " + firstOf(map.to())));
             }
         }
         for (SchemaChange schema : plan.allSchemas()) {
@@ -57,6 +64,23 @@ public final class PlanReport {
             case DELETE -> List.of("- " + path + from);
             case KEEP -> List.of("? " + path + from + "  " + whyKept(item));
         };
+    }
+
+    /** Says which maps programs will not get in the order of their files. */
+    static Optional<String> unordered(FileDiff layer) {
+        List<String> maps = layer.diff().unordered().stream()
+                .map(name -> name.isEmpty() ? "the top level" : name)
+                .toList();
+        return maps.isEmpty()
+                ? Optional.empty()
+                : Optional.of(layer.files().prefix() + " does not have the order of "
+                        + layer.files().origin() + " in " + firstOf(maps) + "; --order stores it");
+    }
+
+    private static String firstOf(List<String> names) {
+        String first =
+                names.stream().limit(NAMES_SHOWN_MAX).map(PlanReport::shown).collect(Collectors.joining(", "));
+        return names.size() > NAMES_SHOWN_MAX ? first + " and " + (names.size() - NAMES_SHOWN_MAX) + " more" : first;
     }
 
     private static String whyKept(Item item) {
@@ -95,6 +119,12 @@ public final class PlanReport {
             layer.files().files().forEach(described.putArray("files")::add);
             ArrayNode items = described.putArray("entries");
             layer.items().forEach(item -> describe(secrets.redact(item), items.addObject()));
+            for (Reordering map : layer.diff().reorderings()) {
+                ObjectNode reordered =
+                        described.withArrayProperty("reordered").addObject().put("name", map.name());
+                map.from().forEach(reordered.putArray("from")::add);
+                map.to().forEach(reordered.putArray("to")::add);
+            }
         }
         for (SchemaChange schema : plan.allSchemas()) {
             json.withArrayProperty("schemas")

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.coordination.config.edit.EntryPaths;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -40,7 +41,7 @@ final class ConfigExportTest {
             Map<String, JsonNode> entries = randomEntries(new RandomValues(seed));
             ExportManifest written = ExportManifest.empty();
             List<ConfigFile> files = new ArrayList<>();
-            ExportFiles.of(entries, written)
+            ExportFiles.of(entries, prefix -> KeyOrder.NONE, written)
                     .forEach((name, text) -> files.add(new ConfigFile(name, text.getBytes(StandardCharsets.UTF_8))));
             files.forEach(file -> formats.add(file.format()));
             ExportManifest manifest = ExportManifest.parse(written.text().getBytes(StandardCharsets.UTF_8));
@@ -74,7 +75,7 @@ final class ConfigExportTest {
     void theDeepestPathIsExported() {
         String path = "a/b/" + "c/".repeat(509) + "d";
         ExportManifest manifest = ExportManifest.empty();
-        ExportFiles.of(Map.of(path, RandomValues.json("1")), manifest);
+        ExportFiles.of(Map.of(path, RandomValues.json("1")), prefix -> KeyOrder.NONE, manifest);
         assertTrue(manifest.text().contains(path));
     }
 

@@ -210,7 +210,7 @@ final class ConfigFilesCommandTest {
     void anExportThatPythonDotenvWouldMisreadGetsAWarning() throws IOException {
         succeeds("apply", write("a.yml", "share: '\\\\host'\nplain: text"));
         Result export = config("get", "--service", "a", "--as", "env");
-        assertEquals("PLAIN='text'\nSHARE='\\\\host'\n", export.out());
+        assertEquals("SHARE='\\\\host'\nPLAIN='text'\n", export.out());
         assertTrue(export.err().contains("python-dotenv") && export.err().contains(" in SHARE;"), export::err);
     }
 
@@ -285,7 +285,9 @@ final class ConfigFilesCommandTest {
 
         JsonNode rollout =
                 RandomValues.json(server.get("/v1/config-rollouts/" + id).body());
-        assertEquals("[\"a/_base/x\",\"a/_base/y\"]", rollout.path("paths").toString());
+        assertEquals(
+                "[\"a/_base/x\",\"a/_base/y\",\"a/_base/~key-order\"]",
+                rollout.path("paths").toString());
         assertEquals(2, rollout.path("stages").size());
         assertEquals("50%", rollout.at("/stop_when/silent").asString());
         assertEquals("{}", stored());

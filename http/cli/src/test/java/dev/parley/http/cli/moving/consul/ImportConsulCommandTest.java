@@ -202,8 +202,8 @@ final class ImportConsulCommandTest {
         String said = conversion.errors();
         assertTrue(said.contains("left out 1 key (\"config/shop/ignored\")"), said);
         run(said.substring(said.indexOf("config apply")).strip()).output();
-        assertEquals("db.pool=10\nhosts[0]=shared\nregion=eu\ntext=\\ a=b\\n\\\\\\u00E9\n", served("orders", "prod"));
-        assertEquals("db.pool=99\nhosts[0]=a\nhosts[1]=b\nregion=eu\nurl=http://a: b\n", served("shop", "prod"));
+        assertEquals("region=eu\ndb.pool=10\ntext=\\ a=b\\n\\\\\\u00E9\nhosts[0]=shared\n", served("orders", "prod"));
+        assertEquals("region=eu\ndb.pool=99\nhosts[0]=a\nurl=http://a: b\nhosts[1]=b\n", served("shop", "prod"));
         assertEquals(404, server.get("/v1/kv/other/key").status());
         run("import consul --to-files " + files).assertFails(ExitCode.FAILED, "not an empty directory");
     }
