@@ -1,5 +1,6 @@
 // All values below a prefix as one YAML text to edit.
 import { fill, h } from '../../lib/dom.js';
+import { insisting } from '../../lib/doubts.js';
 import { editor } from '../../lib/editor.js';
 import { parseJson, sameJson, toJson } from '../../lib/json.js';
 import { loadModule } from '../../lib/modules.js';
@@ -10,10 +11,12 @@ import { changesBetween, changesToReplace } from '../changes/edits.js';
 import { editing } from '../changes/plan.js';
 import { pathsText } from './cells.js';
 import { colourYaml } from './files/colours.js';
+import { settleConversions, stackOf } from './files/conversions.js';
+import { newScalars, requireNoDoubts, valueDoubts } from './files/doubts.js';
 import { FileFault } from './files/faults.js';
-import { nest } from './files/paths.js';
+import { nest, relativeTo } from './files/paths.js';
 import { holdsSecret, placeholders, secretsHint } from './sealed.js';
-import { readPrefixes } from './stored.js';
+import { readLayers, readPrefixes } from './stored.js';
 import { rolloutNotices, watchRollouts } from './underway.js';
 
 /** What was edited and not published, by prefix: { text, entries }, with the entries that the text was made from. */
@@ -40,10 +43,10 @@ export function textView({ place, actions, prefix, signal, published }) {
     const { hide, restore } = placeholders(toJson(tree));
     const original = writeYaml(parseJson(hide(toJson(tree))));
 
-    function read(source, warn) {
-      const [first, second] = readYaml(source, warn);
+    function read(source) {
+      const [first, second] = readYaml(source);
       if (second) throw new FileFault(second.line, 'The editor accepts only one YAML document');
-      return first?.value ?? new Map();
+      return first ?? { value: new Map(), conversions: new Map() };
     }
 
     function fault(source) {
@@ -67,8 +70,14 @@ export function textView({ place, actions, prefix, signal, published }) {
     async function save() {
       if (text.fault) throw new Error(`Line ${text.fault.line}: ${text.fault.message}. Nothing was changed.`);
       const warnings = [];
-      const edited = entriesOf(parseJson(restore(toJson(read(text.value, (line, sentence) => warnings.push(`Line ${line}: ${sentence}`))))));
-      const edits = changesToReplace(entries, edited);
+      const parsed = read(text.value);
+      const values = relativeTo(prefix, entriesOf(parseJson(restore(toJson(parsed.value)))));
+      const conversions = new Map([...parsed.conversions].map(([name, conversion]) => [prefix + name, conversion]));
+      const { entries: stored } = await readLayers(conversions.size ? stackOf(prefix) : []);
+      const misread = settleConversions(new Map([[prefix, values]]), conversions, stored, (line, sentence) => warnings.push(`Line ${line}: ${sentence}`));
+      const edits = changesToReplace(entries, new Map([...values].map(([path, value]) => [prefix + path, value])));
+      const doubts = valueDoubts({ text: text.value }, newScalars(prefix, edits.map((each) => ({ ...each, path: each.path.slice(prefix.length) }))), misread);
+      await insisting(async (allowed) => requireNoDoubts('The text', doubts, allowed));
       const now = await readPrefixes([prefix], signal);
       const changes = changesBetween(now.entries, edits.map(({ path, after }) => [path, after]));
       if (!changes.length) {

@@ -12,12 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.Maps;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import dev.parley.fixture.Chromium;
 import dev.parley.http.cli.Main;
 import dev.parley.http.cli.config.files.ConfigFile;
 import dev.parley.http.cli.config.files.FileLayer;
 import dev.parley.http.cli.config.files.FileLayers;
+import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.SharedJson;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -48,6 +50,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -80,7 +84,7 @@ final class ConsoleUploadBrowserTest {
           const { readFile } = await import('/console/pages/config/files/read.js');
           return Promise.all(files.map(([name, base64]) =>
             readFile(name, Uint8Array.from(atob(base64), (unit) => unit.charCodeAt(0)), { profiles: [] }).then(
-              ({ warnings }) => `warned: ${warnings.join(' ')}`,
+              ({ warnings, misnamed }) => `warned: ${misnamed?.mismatch} ${warnings.join(' ')}`,
               (fault) => `refused: ${fault.message}`)));
         }\
         """;
@@ -104,6 +108,15 @@ final class ConsoleUploadBrowserTest {
             if (fault instanceof FileFault) return fault.message;
             throw fault;
           }
+        }\
+        """;
+
+    /** Gives the kind of the doubt about a file, or nothing. */
+    private static final String DOUBT = """
+        async ([name, text, to]) => {
+          const { planOf } = await import('/console/pages/changes/upload.js');
+          return planOf(name, new TextEncoder().encode(text), to ? { to } : { profiles: [] })
+            .then(() => '', (refusal) => refusal.more?.allow ?? Promise.reject(refusal));
         }\
         """;
 
@@ -350,6 +363,10 @@ final class ConsoleUploadBrowserTest {
             List<String> said = new ArrayList<>();
             try {
                 FileLayers.read(List.of(files.get(i)), List.of(), said::add);
+                ConfigFile read = files.get(i);
+                read.format()
+                        .misnamedAs(read.content())
+                        .ifPresent(other -> said.add(other.mismatchWith(read.format())));
             } catch (ConfigException refused) {
                 said.add(refused.getMessage());
             }
@@ -404,6 +421,10 @@ final class ConsoleUploadBrowserTest {
                         "{\"a\":1,\"b\":1,\"c\":true,\"h[0]\":1}",
                         "a.properties",
                         "a=2.50 \nb=07\nc=FALSE\nh[0]=2\nh[1]=3"),
+                new Case(
+                        "{\"c\":\"DE\",\"z\":\"1\",\"l\":[\"a\"],\"b\":true}",
+                        "a.yml",
+                        "c: NO\nz: 01234\nl: [off, a]\nb: no\nnew: yes"),
                 new Case("{\"DB_POOL\":1}", "a.yml", "db: {pool: 2}"),
                 new Case("{\"h\":[1]}", "a.properties", "h[0]=2"),
                 new Case("{\"db.pool\":1}", "a.yml", "db: {pool: 2}"),
@@ -426,6 +447,53 @@ final class ConsoleUploadBrowserTest {
                 assertEquals(stored(ofCommand), stored(ofConsole), each + (prune ? " with --prune" : ""));
             }
         }
+    }
+
+    /** A semicolon stands for a line break, and a middle dot for a no-break space. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        d.yml           | url: ENC[AES256_GCM,data:ab]                                |        | encrypted-value
+        d.properties    | url={cipher}ab                                              |        | encrypted-value
+        d.properties    | db:;  pool: 1                                               |        | wrong-format
+        d.yml           | db:;··pool: 1                                               |        | misread-value
+        d.yml           | jobs: [{time: 12:30}]                                       |        | misread-value
+        d.yml           | zip: 01234                                                  | d/eu/  | misread-value
+        d.yml           | a: 1;---;spring.profiles: eu;a: 2                           | d/eu/  | skipped-document
+        d-prod.yml      | a: 1                                                        |        | wrong-layer
+        application.yml | spring.application.name: billing                            |        | wrong-layer
+        d.yml           | spring.profiles.group.prod: [db];---;spring.profiles: db;a: 1 |      | profile-group
+        d.yml           | spring.profiles.group.prod: [db]                            |        |
+        d-service.yml   | mode: 0644;zip: '01234';text: 5·km;flag: no                 |        |
+        kept.yml        | zip: 01234;url: '{cipher}ab';a: 1                           |        |
+        """)
+    void bothHaveTheSameDoubts(String name, String lines, String to, String kind, @TempDir Path directory)
+            throws IOException {
+        store("kept/_base/", "{\"zip\":668,\"url\":\"{cipher}ab\"}");
+        String text = lines.replace(';', '\n').replace('·', '\u00a0');
+        List<String> words = new ArrayList<>(List.of(
+                "config",
+                "plan",
+                Files.writeString(directory.resolve(name), text).toString()));
+        words.addAll(to == null ? List.of() : List.of("--to", to));
+
+        new CommandRun(Map.of("PARLEY_ENDPOINT", url()), words)
+                .assertFails(kind == null ? ExitCode.OK : ExitCode.FAILED, kind == null ? "" : "--allow " + kind);
+        assertEquals(kind == null ? "" : kind, page.evaluate(DOUBT, List.of(name, text, to == null ? "" : to)));
+    }
+
+    @Test
+    void anUploadOfADoubtfulFileNeedsADeliberateStep() {
+        page.navigate(url() + "/console/services");
+        Chromium.button(page, "Upload a file…").click();
+        Locator dialog = page.locator("dialog[open]").last();
+        dialog.locator("input[type=file]")
+                .setInputFiles(new FilePayload("insisted.yml", "text/plain", "zip: 01234".getBytes(UTF_8)));
+        Chromium.button(page, "Preview").click();
+        assertThat(dialog).containsText("insisted.yml, line 1: YAML reads the value of zip as an octal number");
+
+        dialog.getByRole(AriaRole.CHECKBOX).check();
+        Chromium.button(page, "Continue anyway").click();
+        assertThat(dialog).containsText("The dry run passed");
     }
 
     @Test

@@ -10,6 +10,31 @@ export const nameOf = (path) => path.split('/').map(keyOf).reduce((name, key) =>
 /** What is always replaced as a whole: db/pool and db.pool are one setting, and so are hosts and every hosts[n]. */
 export const settingOf = (path) => nameOf(path).replace(/\[\d+\].*/s, '');
 
+/** Every name repeats the keys above it, so names are cut, as in ScalarNames.java. */
+const NAME_LENGTH_MAX = 256;
+
+/** The name of a member, or of an element with a key such as [0]. The parent is empty at the top level. */
+export const memberName = (parent, key) => (parent + (!parent || key.startsWith('[') ? '' : '.') + key).slice(0, NAME_LENGTH_MAX);
+
+/** The name that all elements of a list have in common. */
+export const withoutIndexes = (name) => name.replace(/\[\d+\]/g, '');
+
+/** A copy of the value at a relative path, with each scalar replaced by `replacement(name, scalar)`. */
+export function replaceScalars(path, value, replacement) {
+  const replaced = (name, inner) => {
+    if (inner instanceof Map) return new Map([...inner].map(([key, member]) => [key, replaced(memberName(name, key), member)]));
+    return Array.isArray(inner) ? inner.map((item, index) => replaced(memberName(name, `[${index}]`), item)) : replacement(name, inner);
+  };
+  return replaced(memberName('', nameOf(path)), value);
+}
+
+/** @param values [path, value] pairs, relative to a layer. @returns [name, scalar] pairs */
+export function scalarsOf(values) {
+  const scalars = [];
+  for (const [path, value] of values) replaceScalars(path, value, (name, scalar) => scalars.push([name, scalar]));
+  return scalars;
+}
+
 /** Whether the paths of one setting are keys of a map, such as pages[404]. Only numbers that run from 0 without a gap can be a list. */
 export function areMapKeys(paths) {
   const numbers = new Set(paths.map((path) => /\[(\d+)\]/.exec(nameOf(path))?.[1]));

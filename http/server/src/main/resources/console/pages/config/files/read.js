@@ -7,7 +7,7 @@ import { BASE, isName, isProfile, layerOf, SHARED } from '../stored.js';
 import { otherFormat } from './apparent.js';
 import { DEPTH_MAX, FileFault, TOO_DEEP, unsupported } from './faults.js';
 import { explainInvisible } from './invisible.js';
-import { areMapKeys, bySetting, flatten, nameOf, pathsAbove, settingOf } from './paths.js';
+import { areMapKeys, bySetting, flatten, nameOf, pathsAbove, scalarsOf, settingOf } from './paths.js';
 import { readProperties } from './properties.js';
 
 export const BYTES_MAX = 8 << 20;
@@ -21,7 +21,7 @@ const READERS = new Map([['yml', readYamlFile], ['yaml', readYamlFile], ['json',
 /**
  * @param destination { to }, a prefix for the whole file, or { profiles }, the suffixes of its name that count as profiles
  * @returns { layers, warnings, untyped }: a Map from each prefix to its values by relative path, sentences, and whether the format only
- *     has strings
+ *     has strings. The other fields are for conversions.js and doubts.js, which judge the file against the stored values.
  * @throws FileFault
  */
 export async function readFile(name, bytes, { to = null, profiles = [] }) {
@@ -38,27 +38,37 @@ export async function readFile(name, bytes, { to = null, profiles = [] }) {
   if (text.split('\n', LINES_MAX + 2).length > LINES_MAX + 1) throw new FileFault(null, `The file has more than ${LINES_MAX} lines`);
   const warnings = [];
   const warn = (line, sentence) => warnings.push(line ? `Line ${line}: ${sentence}` : sentence);
-  const parse = async (source, report = () => {}) => (other ? readMisnamed(source, format, other, report) : READERS.get(format)(source, report));
+  const mismatch = `looks like ${other}, but is read as a .${format} file`;
+  const parse = async (source, report = () => {}) => (other ? readMisnamed(source, format, mismatch) : READERS.get(format)(source, report));
   const parsed = await parse(text, warn).catch(async (fault) => { throw await explainInvisible(fault, text, parse); });
-  const documents = parsed.map(({ line, value }) => documentOf(line, value, !isJson, warn));
+  const documents = parsed.map(({ line, value, conversions }) => ({ ...documentOf(line, value, !isJson, warn), conversions }));
 
-  const placement = to === null ? byFileName(stem, profiles, warn) : belowPrefix(to, warn);
+  const placement = to === null ? byFileName(stem, profiles) : belowPrefix(to);
   if (to === null && placement.own.endsWith(`/${BASE}/`)) checkOrder(documents, warn);
   // Within a layer, a later document replaces the settings of an earlier one.
   const settings = new Map([[placement.own, new Map()]]);
+  const conversions = new Map();
   for (const document of documents) {
-    for (const prefix of placement.prefixesOf(document)) settings.set(prefix, withDocument(settings.get(prefix) ?? new Map(), document));
+    for (const prefix of placement.prefixesOf(document)) {
+      settings.set(prefix, withDocument(settings.get(prefix) ?? new Map(), document));
+      for (const [scalar] of scalarsOf(document.values)) {
+        if (document.conversions?.has(scalar)) conversions.set(prefix + scalar, document.conversions.get(scalar));
+        else conversions.delete(prefix + scalar);
+      }
+    }
   }
   const layers = new Map([...settings].map(([prefix, layer]) => [prefix, valuesOf(layer)]));
   if ([...layers.values()].every((values) => !values.size)) throw new FileFault(null, 'The file has no entries');
-  return { layers, warnings, untyped: format === 'properties' };
+  return {
+    layers, warnings, untyped: format === 'properties', text, conversions, own: placement.own,
+    // The JSON parser refuses other formats, so a file that it accepts has such text only in a comment.
+    misnamed: other && !isJson ? { other, mismatch } : null,
+    skipped: documents.filter((document) => !placement.prefixesOf(document).length),
+  };
 }
 
 /** The parser's own warnings are dropped, because they would quote what it takes for keys, which may be parts of values. */
-async function readMisnamed(text, format, other, warn) {
-  const mismatch = `looks like ${other}, but is read as a .${format} file`;
-  // The JSON parser refuses other formats, so a file that it accepts has such text only in a comment.
-  if (READERS.get(format) !== readJson) warn(null, `The file ${mismatch}; rename or convert it.`);
+async function readMisnamed(text, format, mismatch) {
   try {
     return await READERS.get(format)(text, () => {});
   } catch (fault) {
@@ -74,8 +84,8 @@ function withDocument(layer, { line, values }) {
   return layer;
 }
 
-async function readYamlFile(text, warn) {
-  return (await loadModule('yaml', () => import('./yaml.js'))).readYaml(text, warn);
+async function readYamlFile(text) {
+  return (await loadModule('yaml', () => import('./yaml.js'))).readYaml(text);
 }
 
 /** Blanks out comments and trailing commas, so that the lines keep their numbers. */
@@ -115,8 +125,6 @@ function documentOf(line, tree, selectsProfiles, warn) {
       warn(line, 'spring.config.import is stored but not followed.');
     }
     if (/(?<!\\)(?:\\\\)*\\ud[89a-f]/.test(JSON.stringify(path) + json)) throw new FileFault(null, `${path} contains half of a surrogate pair, which is not a Unicode character`);
-    if (json.includes('"{cipher}')) warn(null, `${path} is encrypted for Spring Cloud Config, and Parley serves it without decrypting it.`);
-    if (json.includes('"ENC[AES256_GCM,')) warn(null, `${path} is encrypted with sops, and Parley does not decrypt it.`);
     if (setting === 'spring.config.activate.onprofile' || (setting === 'spring.profiles' && value !== null)) {
       conditions.add(setting);
       profilesIn(value, line).forEach((profile) => profiles.add(profile));
@@ -153,22 +161,13 @@ function profilesIn(value, line) {
   return profiles;
 }
 
-function belowPrefix(prefix, warn) {
-  return {
-    own: prefix,
-    prefixesOf({ line, profiles }) {
-      if (profiles.length) warn(line, `The document for the profile ${profiles.join(', ')} is skipped, because the destination is a single prefix.`);
-      return profiles.length ? [] : [prefix];
-    },
-  };
-}
+const belowPrefix = (prefix) => ({ own: prefix, prefixesOf: ({ profiles }) => (profiles.length ? [] : [prefix]) });
 
 /** The longest suffix that is a listed profile wins. Without one, the whole name is the application. */
-function byFileName(stem, listed, warn) {
+function byFileName(stem, listed) {
   const [suffix] = listed.filter((profile) => stem.endsWith(`-${profile}`) || stem.endsWith(`.${profile}`)).sort((a, b) => b.length - a.length);
   const [app, profile] = suffix ? [stem.slice(0, -suffix.length - 1), suffix] : [stem, BASE];
   if (!isName(app) || !isProfile(profile)) throw new FileFault(null, 'The file name must begin with the name of a service; rename the file, or choose a prefix as its destination');
-  if (/[-.]/.test(app) && (!suffix || app.startsWith(`${SHARED}-`))) warn(null, `The file will configure the service ${app}. If the file name ends in an environment, cancel and add that environment to the list.`);
   return {
     own: layerOf(app, profile),
     prefixesOf({ line, profiles }) {

@@ -6,6 +6,7 @@
 import { Decimal, sameJson } from '../../../lib/json.js';
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseAllDocuments, stringify, visit } from '../../../webjars/yaml/index.js';
 import { DEPTH_MAX, FileFault, TOO_DEEP, unsupported } from './faults.js';
+import { memberName } from './paths.js';
 import { isText, resolvePlain } from './scalars.js';
 
 const ALIASES_MAX = 100;
@@ -16,11 +17,11 @@ const STRING_TAG = 'tag:yaml.org,2002:str';
 const UNPORTABLE = /[^\t\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\u{10000}-\u{10ffff}]/u;
 
 /**
- * @param warn is called with (line, sentence) where an unquoted value is not read as it is written
- * @returns [{ line, value }], one Map for each document that is not empty
+ * @returns [{ line, value, conversions }], with one Map as the value of each document that is not empty. The conversions are the unquoted
+ *     scalars that are not read as they are written, by their names.
  * @throws FileFault
  */
-export function readYaml(source, warn = () => {}) {
+export function readYaml(source) {
   const text = source.replace(/\r\n?/g, '\n');
   const lineAt = (offset) => text.slice(0, offset).split('\n').length;
   const character = UNPORTABLE.exec(text);
@@ -30,7 +31,7 @@ export function readYaml(source, warn = () => {}) {
 
   const lines = new LineCounter();
   const documents = syntaxTrees(text, lines);
-  const reader = new TreeReader(text, (offset) => lines.linePos(offset).line, warn);
+  const reader = new TreeReader(text, (offset) => lines.linePos(offset).line);
   const [stray] = documents.errors ?? [];
   if (stray) throw new FileFault(lineAt(stray.pos[0]), causeOf(stray));
   return documents.map((document) => reader.document(document)).filter(({ value }) => value !== null);
@@ -60,17 +61,19 @@ class TreeReader {
   #aliases = 0;
   #characters = 0;
   #targets = new Map();
+  #conversions = new Map();
 
-  constructor(text, lineAt, warn) { Object.assign(this, { text, lineAt, warn }); }
+  constructor(text, lineAt) { Object.assign(this, { text, lineAt }); }
 
   document(document) {
     const [error] = document.errors;
     if (error) throw new FileFault(this.lineAt(error.pos[0]), causeOf(error));
     this.#check(document);
-    const value = this.#value(document.contents, 0);
+    this.#conversions = new Map();
+    const value = this.#value(document.contents, 0, '');
     const line = document.contents ? this.#line(document.contents) : 1;
     if (value !== null && !(value instanceof Map)) throw new FileFault(line, 'The top level must consist of keys with values');
-    return { line, value };
+    return { line, value, conversions: this.#conversions };
   }
 
   #line(node) { return this.lineAt(node.range[0]); }
@@ -110,13 +113,13 @@ class TreeReader {
 
   #resolved(node) { return this.#targets.get(node) ?? node; }
 
-  #value(written, depth) {
+  #value(written, depth, name, isMerged = false) {
     const node = this.#resolved(written);
     if (!node) return null;
     if (depth >= DEPTH_MAX && !isScalar(node)) throw new FileFault(this.#line(node), TOO_DEEP);
     this.#charge(node);
-    if (isMap(node)) return this.#mapping(node, depth);
-    return isSeq(node) ? node.items.map((item) => this.#value(item, depth + 1)) : this.#scalar(node);
+    if (isMap(node)) return this.#mapping(node, depth, name);
+    return isSeq(node) ? node.items.map((item, index) => this.#value(item, depth + 1, isMerged ? name : memberName(name, `[${index}]`))) : this.#scalar(node, name);
   }
 
   /** Aliases of aliases grow exponentially, so the size limit of a file also applies to its expansion. */
@@ -126,7 +129,7 @@ class TreeReader {
   }
 
   /** A mapping's own keys win over merged ones, and earlier merged mappings win over later ones. */
-  #mapping(node, depth) {
+  #mapping(node, depth, parent) {
     const members = new Map();
     const own = new Set();
     for (const pair of node.items) {
@@ -137,7 +140,7 @@ class TreeReader {
       const merges = key === '<<' && keyNode.type === 'PLAIN' && !keyNode.tag;
       if (own.has(key)) throw new FileFault(this.#line(pair.key), `The key ${key} occurs twice`);
       own.add(key);
-      const value = this.#value(pair.value, depth + 1);
+      const value = this.#value(pair.value, depth + 1, merges ? parent : memberName(parent, key), merges);
       if (!merges) members.set(key, value);
       else {
         for (const source of Array.isArray(value) ? value : [value]) {
@@ -149,11 +152,11 @@ class TreeReader {
     return members;
   }
 
-  #scalar(node) {
+  #scalar(node, name) {
     if (node.type !== 'PLAIN' || node.tag) return this.#text(node);
     const line = this.#line(node);
     const { value, changed } = resolvePlain(node.source, line);
-    if (changed) this.warn(line, `${node.source} is read as ${value instanceof Decimal ? value.text : value}. Quote it if it is meant as text.`);
+    if (changed) this.#conversions.set(name, { line, typed: node.source, value });
     return value;
   }
 
