@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
  * What one file changes in one layer.
  *
  * @param scalars the new and changed ones. The elements that a changed list already had are not among them
- * @param hasEffect whether the file adds, changes or deletes anything
+ * @param hasEffect whether the file adds, changes, deletes or reorders anything
  */
 record FileChange(String prefix, ConfigFile file, List<Named> scalars, boolean hasEffect) {
     record Named(String name, JsonNode value) {
@@ -39,13 +39,14 @@ record FileChange(String prefix, ConfigFile file, List<Named> scalars, boolean h
                 }
             });
         }));
-        boolean deletes = diff.items().stream().anyMatch(item -> item.kind() == LayerDiff.Kind.DELETE);
+        boolean deletesOrReorders = !diff.diff().reorderings().isEmpty()
+                || diff.items().stream().anyMatch(item -> item.kind() == LayerDiff.Kind.DELETE);
         return diff.files().sources().stream()
                 .map(file -> new FileChange(
                         diff.files().prefix(),
                         file,
                         byFile.getOrDefault(file.name(), List.of()),
-                        deletes || byFile.containsKey(file.name())))
+                        deletesOrReorders || byFile.containsKey(file.name())))
                 .toList();
     }
 }

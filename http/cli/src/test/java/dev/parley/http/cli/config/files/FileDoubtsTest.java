@@ -188,6 +188,14 @@ final class FileDoubtsTest {
     }
 
     @Test
+    void aDirectoryOfAnEnvironmentDoesNotReorderTheBaseLayer() throws IOException {
+        write("@.yml", "rules: {b: 1, a: 2}");
+        config("apply ./").output();
+        write("eu/@.yml", "rules: {a: 2, b: 1}");
+        assertRefused("./eu --env eu", "wrong-layer", "applies to every environment");
+    }
+
+    @Test
     void aMemberOfAGroupIsDoubtfulOnlyWhenItGetsItsFirstValues() throws IOException {
         write("@.yml", "spring.profiles.group.prod: [db]");
         config("apply ./ --env db").output();
