@@ -1,6 +1,6 @@
 package dev.parley.coordination.config;
 
-import dev.parley.coordination.config.layer.KeyOrder;
+import dev.parley.coordination.json.StrictJson;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Whether values of the configuration may be: by the JSON Schemas (draft 2020-12 unless they say otherwise) attached to
@@ -92,7 +93,7 @@ public final class ConfigChecker {
                     faults.add(
                             index,
                             change.path(),
-                            rulesOfOrder(view, new KeyOrder(change.json().get())));
+                            rulesOfOrder(view, StrictJson.stored(change.json().get())));
                 } else if (change.json().isPresent()) {
                     values.put(
                             index, CheckedValue.of(change.path(), change.json().get(), keys, mayOpen));
@@ -113,11 +114,11 @@ public final class ConfigChecker {
     }
 
     /** An order is no value, so schemas and validators do not see it. */
-    private static List<String> rulesOfOrder(MapView view, KeyOrder order) {
+    private static List<String> rulesOfOrder(MapView view, JsonNode order) {
         if (ClusterState.formatLevel(view) < EntryCodec.LEVEL_OF_INTENDED_CONFIG) {
             return List.of("The order of a layer's keys can be stored only after all nodes have been upgraded.");
         }
-        return order.isWellFormed()
+        return order.isArray() && order.valueStream().allMatch(JsonNode::isString)
                 ? List.of()
                 : List.of("This entry holds the order of its layer's keys, and must be a list of names.");
     }

@@ -2,7 +2,7 @@ package dev.parley.coordination.config.change;
 
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.edit.ChangeSource;
-import dev.parley.coordination.config.edit.Completion;
+import dev.parley.coordination.config.edit.CompletedChanges;
 import dev.parley.coordination.config.edit.EffectCheck.Occasion;
 import dev.parley.coordination.config.edit.EntryPaths;
 import dev.parley.coordination.config.edit.Slip;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /**
  * A release as the node would commit it on one snapshot, and what its effect shows. An ordinary release is read once for this. Only one
- * that names an element or leaves another spelling behind is {@linkplain Completion completed} and examined again.
+ * that names an element or leaves another spelling behind is {@linkplain CompletedChanges completed} and examined again.
  *
  * @param dependencies the prefixes below which another change could give the release a slip
  * @param derived the paths on whose stored values the completed release rests
@@ -89,7 +89,7 @@ record Inspection(
                         List.of());
             }
         }
-        Completion completion = check.complete(read, withSpellings);
+        CompletedChanges completion = check.complete(read, withSpellings);
         List<String> derived = new ArrayList<>(completion.derived());
         Precondition precondition = requested.request().precondition();
         if (completion.changes().size() > 1 && !precondition.equals(Precondition.NONE)) {

@@ -1,7 +1,7 @@
 package dev.parley.coordination.config.change;
 
 import dev.parley.coordination.config.edit.ChangeSource;
-import dev.parley.coordination.config.edit.Completion;
+import dev.parley.coordination.config.edit.CompletedChanges;
 import dev.parley.coordination.config.edit.EffectCheck;
 import dev.parley.coordination.config.edit.EffectCheck.Occasion;
 import dev.parley.coordination.config.edit.PlanWarning;
@@ -70,11 +70,11 @@ public record ResultWarnings(ChangeContext context, List<ConfigChange> changes, 
     }
 
     /** A requester who may only read previews the change as a writer would make it. */
-    Completion complete(StateSnapshot read, boolean withSpellings) {
+    CompletedChanges complete(StateSnapshot read, boolean withSpellings) {
         Predicate<Key> mayWrite = path -> context.may(Need.of(Verb.WRITE, AccessKind.CONFIG, path));
         boolean writes = changes.stream().map(ConfigChange::path).allMatch(mayWrite);
         ReadableLayers layers = readable(read);
-        return Completion.of(layers, changes, withSpellings, writes ? mayWrite : path -> true, withHeap(layers));
+        return CompletedChanges.of(layers, changes, withSpellings, writes ? mayWrite : path -> true, withHeap(layers));
     }
 
     private ReadableLayers readable(StateSnapshot read) {

@@ -3,7 +3,7 @@ package dev.parley.coordination.config.intent;
 import com.google.common.collect.Sets;
 import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.change.RefusedChange;
-import dev.parley.coordination.config.edit.Completion;
+import dev.parley.coordination.config.edit.CompletedChanges;
 import dev.parley.coordination.config.edit.LayerEditor;
 import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.coordination.config.edit.ResultChecks;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes the given changes, {@linkplain Completion completed} with the lists of their elements and with their other spellings. */
+/** Makes the given changes, {@linkplain CompletedChanges completed} with the lists of their elements and with their other spellings. */
 public record EditEntries(List<ConfigChange> changes) implements Intent {
 
     Draft draft(Planning planning) {
@@ -68,7 +68,7 @@ public record EditEntries(List<ConfigChange> changes) implements Intent {
             Planning planning, String prefix, List<ConfigChange> ofLayer, boolean withSpellings) {
         try {
             if (planning.context().may(Planning.toRead(prefix))) {
-                return Completion.ofLayer(planning.layer(prefix), ofLayer, withSpellings);
+                return CompletedChanges.ofLayer(planning.layer(prefix), ofLayer, withSpellings);
             }
             if (withSpellings) {
                 requireNoHiddenSpelling(planning, prefix, ofLayer);

@@ -52,11 +52,6 @@ public record KeyOrder(Bytes json) {
         return json.size() == 0;
     }
 
-    public boolean isWellFormed() {
-        JsonNode list = StrictJson.stored(json);
-        return list.isArray() && list.valueStream().allMatch(JsonNode::isString);
-    }
-
     public List<String> names() {
         return isEmpty()
                 ? List.of()

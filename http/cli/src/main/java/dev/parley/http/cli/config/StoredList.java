@@ -1,6 +1,6 @@
 package dev.parley.http.cli.config;
 
-import dev.parley.coordination.config.edit.Completion;
+import dev.parley.coordination.config.edit.CompletedChanges;
 import dev.parley.coordination.config.edit.EntryPaths;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
@@ -68,7 +68,7 @@ final class StoredList {
         var requested = new ConfigChange(Key.of(path), Optional.of(Bytes.utf8(element.toString())));
         List<ConfigChange> changes;
         try {
-            changes = Completion.ofLayer(new ConfigLayer(parts.layer(), entries), List.of(requested), true);
+            changes = CompletedChanges.ofLayer(new ConfigLayer(parts.layer(), entries), List.of(requested), true);
         } catch (UnrepresentableConfig tooLarge) {
             return Optional.empty();
         }

@@ -74,7 +74,7 @@ final class LayerDiffTest {
         {"db/pool":1}                    | properties | db=x;db.pool=1         | false | db="x" db.pool=1 -db/pool
         {"a~1b":1,"c~d":2}               | yml        | a~1b: 1;c~d: 2         | true  | ''
         # Text keeps the stored type if it spells a value of that type.
-        {"a":true,"b":true,"c":"true"}   | env        | A=False;B=no;C=false   | false | a=false b="no" c="false"
+        {"a":true,"b":true,"c":"true"}   | env        | A=False;B=no;C=false   | false | a=false b=false c="false"
         {"a":1,"b":1,"c":1}              | properties | a=1.50;b=007;c=2 s     | false | a=1.50 b="007" c="2 s"
         {"db":{"ssl":true}}              | properties | db.ssl=false           | false | db={"ssl":false}
         {"h":[1]}                        | properties | h[0]=2;h[1]=3          | false | -h h[0]=2 h[1]=3

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param changes all that is to change; if one entry was requested, that entry or its list comes first
  * @param derived the paths whose new values depend on stored ones, which therefore must not change before the commit
  */
-public record Completion(List<ConfigChange> changes, List<String> derived, List<Slip> slips) {
+public record CompletedChanges(List<ConfigChange> changes, List<String> derived, List<Slip> slips) {
     /**
      * @param requested of this layer
      * @throws UnrepresentableConfig if the layer is too large to be read
@@ -49,7 +49,7 @@ public record Completion(List<ConfigChange> changes, List<String> derived, List<
      *
      * @param withHeap as for {@link EffectCheck}
      */
-    public static Completion of(
+    public static CompletedChanges of(
             ReadableLayers stored,
             List<ConfigChange> requested,
             boolean withSpellings,
@@ -75,7 +75,7 @@ public record Completion(List<ConfigChange> changes, List<String> derived, List<
                                 .forEach(change -> derived.add(change.path().toString()));
                     }));
         });
-        return new Completion(List.copyOf(changes), derived, slips.toList());
+        return new CompletedChanges(List.copyOf(changes), derived, slips.toList());
     }
 
     private static List<ConfigChange> permitted(

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class CompletionTest {
+final class CompletedChangesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
         {"a":[1,2,3]}                   | a[1]          | a=[1,9,3]
@@ -76,7 +76,7 @@ final class CompletionTest {
                         Key.of(layer.prefix() + parts.getFirst()),
                         parts.stream().skip(1).findFirst().map(json -> Bytes.utf8(json))))
                 .toList();
-        return Completion.ofLayer(layer, changes, withSpellings).stream()
+        return CompletedChanges.ofLayer(layer, changes, withSpellings).stream()
                 .map(change -> layer.entryOf(change.path())
                         + change.json().map(json -> "=" + json.utf8()).orElse(""))
                 .collect(Collectors.joining(" "));
