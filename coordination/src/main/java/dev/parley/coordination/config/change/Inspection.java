@@ -5,6 +5,7 @@ import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.coordination.config.edit.CompletedChanges;
 import dev.parley.coordination.config.edit.EffectCheck.Occasion;
 import dev.parley.coordination.config.edit.EntryPaths;
+import dev.parley.coordination.config.edit.ReadableLayers;
 import dev.parley.coordination.config.edit.Slip;
 import dev.parley.coordination.config.fleet.LiveInstances;
 import dev.parley.coordination.config.layer.LayerNames;
@@ -55,13 +56,28 @@ record Inspection(
                         .flatMap(given -> UnchangedCheck.refusal(read.view(), read.revision(), given))
                         .filter(Outcome.ConfigChanged.class::isInstance)
                         .isPresent();
-        List<Slip> slips = found.slips.stream()
-                .filter(slip -> !isStale)
-                .filter(slip -> slip.kind() != Slip.Kind.NEW_LAYER
-                        || (!context.allowed().contains(Doubt.STRAY_PATH)
-                                && !isRead(rules.censuses().directory().recentReaders(read.view()), slip.path())))
-                .toList();
-        return new Inspection(found.release, found.checked, slips, found.dependencies, found.derived);
+        List<Slip> slips = new ArrayList<>();
+        ResultWarnings.Checked checked = found.checked;
+        for (Slip slip : isStale ? List.<Slip>of() : found.slips) {
+            if (slip.kind() != Slip.Kind.NEW_LAYER) {
+                slips.add(slip);
+            } else if (!context.allowed().contains(Doubt.STRAY_PATH)) {
+                LiveInstances readers = rules.censuses().directory().recentReaders(read.view());
+                if (isRead(readers, slip.path())) {
+                    continue;
+                }
+                if (readers.isComplete()) {
+                    slips.add(slip);
+                } else {
+                    // The layer's readers may be connected to the node that has not responded.
+                    checked = new ResultWarnings.Checked(
+                            checked.warnings(),
+                            checked.prefixes(),
+                            checked.gap().or(() -> Optional.of(ReadableLayers.Gap.LIMIT)));
+                }
+            }
+        }
+        return new Inspection(found.release, checked, slips, found.dependencies, found.derived);
     }
 
     private static boolean isRead(LiveInstances readers, String path) {

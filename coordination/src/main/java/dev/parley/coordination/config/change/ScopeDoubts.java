@@ -113,7 +113,7 @@ public final class ScopeDoubts {
         }
         List<String> environment =
                 LayerPath.of(prefix).map(LayerPath::profile).stream().toList();
-        return names.mistyped(read.view(), List.of(service), environment, List.of(), context::may);
+        return names.mistypedScope(read.view(), service, environment, context::may);
     }
 
     private static RefusedChange refusal(UnknownName unknown) {

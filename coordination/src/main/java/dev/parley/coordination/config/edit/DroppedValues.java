@@ -170,8 +170,7 @@ final class DroppedValues {
                                             .distinct()
                                             .count()
                                     > 1);
-            // A large number, such as a status code or a port, is the key of a map.
-            boolean isMapKey = indexOf(name).length() > 2;
+            boolean isMapKey = PropertyNames.hasLargeIndex(name);
             boolean joinsOthers = own.filter(defined -> defined.hasElementsOf(PropertyNames.withoutIndex(name)))
                     .isPresent();
             if (!isWholeList && !isMapKey && !joinsOthers) {

@@ -19,7 +19,7 @@ public record FileOrder(List<String> paths, Extent extent) {
 
     /** Which maps get the order. */
     public enum Extent {
-        /** The caller may not store an order, and only learns where it differs. */
+        /** The caller cannot store an order, and only learns where it differs. */
         NONE,
         /** The maps that have an order already, and those in which a value changes. */
         CHANGED,

@@ -36,6 +36,9 @@ import tools.jackson.databind.node.ObjectNode;
 final class ListEdits {
     private static final Pattern KEY = Pattern.compile("\\.([^.\\[]+)|(\\[[^]]*])");
 
+    /** No stored value is nested more deeply, so a longer name fits into no list. */
+    private static final int KEYS_MAX = 32;
+
     private final ConfigLayer layer;
     private final Map<String, List<Property>> definitions;
     private final NameSet names;
@@ -89,6 +92,10 @@ final class ListEdits {
         if (list == null || changes.containsKey(list.source().entry()) || !entry.equals(entry.strip())) {
             return;
         }
+        String rest = name.substring(list.name().length());
+        if (KEY.matcher(rest).results().count() > KEYS_MAX) {
+            return;
+        }
         String holder = list.source().entry();
         JsonNode edited = holders.containsKey(holder)
                 ? holders.get(holder)
@@ -101,7 +108,7 @@ final class ListEdits {
                 .json()
                 .map(StrictJson::stored)
                 .orElseGet(MissingNode::getInstance);
-        if (put(elements, name.substring(list.name().length()), value)) {
+        if (put(elements, rest, value)) {
             holders.put(holder, edited);
             changes.remove(entry);
         }

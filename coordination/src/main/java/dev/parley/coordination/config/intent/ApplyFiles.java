@@ -53,7 +53,9 @@ public record ApplyFiles(List<WantedLayer> layers) implements Intent {
         LayerDiff diff = comparison.compare(layer);
         if (diff.writes().containsKey(KeyOrder.ENTRY)
                 && !layer.order().isRequested()
-                && planning.mayWriteOnlyValues(layer.prefix(), diff.writes().keySet())) {
+                && (planning.isOrderInRollout(layer.prefix())
+                        || planning.mayWriteOnlyValues(
+                                layer.prefix(), diff.writes().keySet()))) {
             diff = comparison.compare(layer.inOrder(new FileOrder(layer.order().paths(), FileOrder.Extent.NONE)));
         }
         if (!LayerNames.isLayer(layer.prefix()) && !layer.isVerbatim()) {

@@ -21,6 +21,7 @@ import dev.parley.store.data.TypedPrefix;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.ConfigEntry;
+import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -62,6 +63,12 @@ record Planning(ChangeContext context, StateSnapshot read, Map<SecretCopies.Copy
                 entry -> Key.ruleBrokenBy(Bytes.utf8(prefix + entry)).isEmpty()
                         && context.may(Need.of(Verb.WRITE, AccessKind.CONFIG, Key.of(prefix + entry)));
         return !mayWrite.test(KeyOrder.ENTRY) && entries.stream().anyMatch(mayWrite);
+    }
+
+    /** A roll-out that adds a key also changes the layer's order, which must not hold up the changes of other values. */
+    boolean isOrderInRollout(String prefix) {
+        return !Rollouts.passages(read.view(), range(prefix + KeyOrder.ENTRY), read.revision())
+                .isEmpty();
     }
 
     ProposedLayers storedLayers() {

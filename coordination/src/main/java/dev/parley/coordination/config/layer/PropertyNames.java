@@ -78,6 +78,13 @@ public final class PropertyNames {
         return !IntStream.range(0, numbers.size()).mapToObj(Integer::toString).allMatch(numbers::contains);
     }
 
+    /** A large number, such as a status code or a port, is taken for the key of a map if the other numbers are unknown. */
+    public static boolean hasLargeIndex(String name) {
+        int open = withoutIndex(name).length();
+        return open < name.length()
+                && name.substring(open + 1, name.indexOf(']', open)).length() > 2;
+    }
+
     /** The name by which Spring compares properties. */
     public static String relaxed(String name) {
         return Spellings.relaxed(name);

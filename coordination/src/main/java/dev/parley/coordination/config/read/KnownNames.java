@@ -51,11 +51,29 @@ public final class KnownNames {
     }
 
     /**
-     * The first name that is unknown and resembles a known one. A read that has found a layer for each name costs nothing here.
+     * The first name that is unknown and resembles a known one. A read that has found a layer for each name costs nothing here. If a running
+     * node does not say in time which names its instances use, all names pass, because a program that starts cannot insist.
      *
      * @param found the layers that the caller has already read
      */
     public Optional<UnknownName> mistyped(
+            StateView view,
+            List<String> services,
+            List<String> environments,
+            List<ConfigLayer> found,
+            Predicate<Need> may) {
+        return firstUnused(
+                view, nearMisses(view, services, environments, found, may), services, LiveInstances::isComplete);
+    }
+
+    /** As {@link #mistyped}, but whether or not all nodes respond, because a freeze is needed most when they do not. */
+    public Optional<UnknownName> mistypedScope(
+            StateView view, String service, List<String> environments, Predicate<Need> may) {
+        List<String> services = List.of(service);
+        return firstUnused(view, nearMisses(view, services, environments, List.of(), may), services, readers -> true);
+    }
+
+    private Stream<UnknownName> nearMisses(
             StateView view,
             List<String> services,
             List<String> environments,
@@ -70,9 +88,9 @@ public final class KnownNames {
                         && found.stream().noneMatch(layer -> layer.prefix().endsWith("/" + environment + "/")))
                 .toList();
         if (emptyServices.isEmpty() && emptyEnvironments.isEmpty()) {
-            return Optional.empty();
+            return Stream.empty();
         }
-        return catalog.of(view).flatMap(layers -> {
+        return catalog.of(view).stream().flatMap(layers -> {
             Predicate<String> isReadable = layer -> may.test(toRead(layer));
             // One team may say prod and another production, so a usual name is compared only with the reader's own
             // layers.
@@ -84,7 +102,7 @@ public final class KnownNames {
                         boolean isUsual = LayerNames.USUAL_PROFILES.contains(name);
                         return withoutLayer(false, name, layers, isUsual ? isOwn : isReadable).stream();
                     }));
-            return firstUnused(view, suspects.filter(name -> name.meant().isPresent()), services);
+            return suspects.filter(name -> name.meant().isPresent());
         });
     }
 
@@ -96,12 +114,12 @@ public final class KnownNames {
     public Optional<UnknownName> unknownEnvironment(StateView view, List<String> environments, Predicate<Need> may) {
         boolean readsAll = may.test(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.ALL));
         return catalog.of(view).flatMap(layers -> {
-            boolean hasNone = BUILT_IN.containsAll(layers.inverse().keySet());
+            boolean hasNone = BUILT_IN.containsAll(layers.byService().inverse().keySet());
             Stream<UnknownName> suspects = environments.stream()
                     .filter(name -> !BUILT_IN.contains(name) && !(hasNone && LayerNames.USUAL_PROFILES.contains(name)))
                     .flatMap(name -> withoutLayer(false, name, layers, layer -> may.test(toRead(layer))).stream())
                     .filter(name -> readsAll || name.meant().isPresent());
-            return firstUnused(view, suspects, layers.keySet());
+            return firstUnused(view, suspects, layers.byService().keySet(), readers -> true);
         });
     }
 
@@ -111,27 +129,34 @@ public final class KnownNames {
 
     /** @param isCandidate selects, by their prefixes, the layers whose names may be suggested */
     private static Optional<UnknownName> withoutLayer(
-            boolean isService,
-            String name,
-            ImmutableSetMultimap<String, String> layers,
-            Predicate<String> isCandidate) {
-        ImmutableSetMultimap<String, String> byName = isService ? layers : layers.inverse();
+            boolean isService, String name, LayerCatalog.Layers layers, Predicate<String> isCandidate) {
+        ImmutableSetMultimap<String, String> byName =
+                isService ? layers.byService() : layers.byService().inverse();
         if (byName.containsKey(name)) {
             return Optional.empty();
         }
         NearMiss given = NearMiss.of(name);
-        Optional<String> meant = byName.keySet().stream()
-                .filter(known -> given.resembles(NearMiss.of(known)))
-                .filter(known -> byName.get(known).stream()
-                        .map(other -> isService ? LayerNames.prefix(known, other) : LayerNames.prefix(other, known))
-                        .anyMatch(isCandidate))
-                .min(String::compareTo);
+        Optional<String> meant = (isService ? layers.services() : layers.environments())
+                .stream()
+                        .filter(given::resembles)
+                        .map(NearMiss::name)
+                        .filter(known -> byName.get(known).stream()
+                                .map(other ->
+                                        isService ? LayerNames.prefix(known, other) : LayerNames.prefix(other, known))
+                                .anyMatch(isCandidate))
+                        .min(String::compareTo);
         return Optional.of(new UnknownName(isService, name, meant));
     }
 
-    /** @param services whose schemas count */
+    /**
+     * @param services whose schemas count
+     * @param isConclusive whether a survey of the nodes suffices to call a name unused
+     */
     private Optional<UnknownName> firstUnused(
-            StateView view, Stream<UnknownName> suspects, Collection<String> services) {
+            StateView view,
+            Stream<UnknownName> suspects,
+            Collection<String> services,
+            Predicate<LiveInstances> isConclusive) {
         List<UnknownName> left = suspects.filter(name -> !isInRollout(view, name))
                 .filter(name -> name.isService()
                         || services.stream().noneMatch(service -> isInSchema(view, service, name.name())))
@@ -140,7 +165,9 @@ public final class KnownNames {
             return Optional.empty();
         }
         LiveInstances readers = recentReaders(view);
-        return left.stream().filter(name -> !isRead(readers, name)).findFirst();
+        return left.stream()
+                .filter(name -> isConclusive.test(readers) && !isRead(readers, name))
+                .findFirst();
     }
 
     private static boolean isInRollout(StateView view, UnknownName name) {

@@ -5,17 +5,20 @@ import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.parley.coordination.config.layer.Declarations;
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.NearMiss;
 import dev.parley.coordination.config.layer.StoredLayers;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ApplicationSchemas;
 import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 
 /**
@@ -23,24 +26,55 @@ import java.util.function.BiConsumer;
  * have changed since are listed again, because many instances start with an empty environment such as {@code kubernetes}. Thread-safe.
  */
 final class LayerCatalog {
+    /** The names are also kept in the form in which a read compares them. */
+    record Layers(
+            ImmutableSetMultimap<String, String> byService, List<NearMiss> services, List<NearMiss> environments) {
+        private static Layers of(SetMultimap<String, String> layers) {
+            ImmutableSetMultimap<String, String> byService = ImmutableSetMultimap.copyOf(layers);
+            return new Layers(
+                    byService,
+                    byService.keySet().stream().map(NearMiss::of).toList(),
+                    byService.inverse().keySet().stream().map(NearMiss::of).toList());
+        }
+    }
+
     /** @param layers empty if there are too many */
-    private record Listing(UUID store, long revision, Optional<ImmutableSetMultimap<String, String>> layers) {}
+    private record Listing(UUID store, long revision, Optional<Layers> layers) {}
+
+    /** The instances that start together after a change share one update. */
+    private final ReentrantLock updateLock = new ReentrantLock();
 
     private volatile SoftReference<Listing> latest = new SoftReference<>(null);
 
     /** The layers of this state or of a later one; empty if there are too many. */
-    Optional<ImmutableSetMultimap<String, String>> of(StateView view) {
-        Optional<Listing> known = Optional.ofNullable(latest.get())
+    Optional<Layers> of(StateView view) {
+        return known(view)
+                .filter(listing -> isUsable(listing, view))
+                .orElseGet(() -> Turns.exempt(() -> refresh(view)))
+                .layers();
+    }
+
+    private Optional<Listing> known(StateView view) {
+        return Optional.ofNullable(latest.get())
                 .filter(listing -> listing.store().equals(view.store()));
-        if (known.filter(listing -> isUsable(listing, view)).isPresent()) {
-            return known.get().layers();
+    }
+
+    private Listing refresh(StateView view) {
+        updateLock.lock();
+        try {
+            Optional<Listing> known = known(view);
+            if (known.filter(listing -> isUsable(listing, view)).isPresent()) {
+                return known.get();
+            }
+            Optional<Layers> layers = known.flatMap(Listing::layers).isPresent()
+                    ? update(view, known.get().layers().get(), known.get().revision())
+                    : list(view, List.of(KeyRange.ALL)).map(Layers::of);
+            var listing = new Listing(view.store(), view.position().revision(), layers);
+            latest = new SoftReference<>(listing);
+            return listing;
+        } finally {
+            updateLock.unlock();
         }
-        Optional<ImmutableSetMultimap<String, String>> layers =
-                known.flatMap(Listing::layers).isPresent()
-                        ? update(view, known.get().layers().get(), known.get().revision())
-                        : list(view, HashMultimap.create(), List.of(KeyRange.ALL));
-        latest = new SoftReference<>(new Listing(view.store(), view.position().revision(), layers));
-        return layers;
     }
 
     /** A listing that has failed is repeated so rarely that it costs one seek for each revision. */
@@ -49,23 +83,23 @@ final class LayerCatalog {
         return listing.revision() + grace >= view.stableConfigUnchangedSince();
     }
 
-    private static Optional<ImmutableSetMultimap<String, String>> update(
-            StateView view, ImmutableSetMultimap<String, String> former, long revision) {
+    private static Optional<Layers> update(StateView view, Layers former, long revision) {
         List<String> changed = ApplicationSchemas.changedAfter(view, revision);
-        if (changed.isEmpty()) {
-            return Optional.of(former);
-        }
-        SetMultimap<String, String> layers = HashMultimap.create(former);
-        changed.forEach(layers::removeAll);
-        return list(
-                view,
-                layers,
-                changed.stream().map(service -> range(service + "/")).toList());
+        return list(view, changed.stream().map(service -> range(service + "/")).toList())
+                .flatMap(layers -> {
+                    if (changed.stream().allMatch(service -> layers.get(service)
+                            .equals(former.byService().get(service)))) {
+                        return Optional.of(former);
+                    }
+                    SetMultimap<String, String> all = HashMultimap.create(former.byService());
+                    changed.forEach(all::removeAll);
+                    all.putAll(layers);
+                    return all.size() > StoredLayers.SEEKS_MAX ? Optional.empty() : Optional.of(Layers.of(all));
+                });
     }
 
-    /** Adds the layers of the ranges. */
-    private static Optional<ImmutableSetMultimap<String, String>> list(
-            StateView view, SetMultimap<String, String> layers, List<KeyRange> ranges) {
+    private static Optional<SetMultimap<String, String>> list(StateView view, List<KeyRange> ranges) {
+        SetMultimap<String, String> layers = HashMultimap.create();
         BiConsumer<KeyRange, MapView.Visitor> scan = (part, visitor) ->
                 view.scan(Keyspace.CONFIG, part, view.position().revision(), false, visitor);
         for (KeyRange range : ranges) {
@@ -86,7 +120,7 @@ final class LayerCatalog {
                 return Optional.empty();
             }
         }
-        return Optional.of(ImmutableSetMultimap.copyOf(layers));
+        return Optional.of(layers);
     }
 
     private static KeyRange range(String prefix) {

@@ -55,7 +55,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /** The service of a cluster with one member, whose log and state are in memory. */
-final class ServiceFixture implements AutoCloseable {
+public final class ServiceFixture implements AutoCloseable {
     static final ReleaseTerms TERMS =
             ReleaseTerms.of(new Quorum.Majority(), ConfigProposer.AppliedBy.NONE, Precondition.NONE, "");
 
@@ -63,13 +63,16 @@ final class ServiceFixture implements AutoCloseable {
 
     final ConfigService service;
 
+    /** Whether all other nodes say in time that they have no instances. */
+    boolean peersRespond = true;
+
     private final SplittableRandom random = new SplittableRandom(1);
     private final SealingKeys keys = SealingKeys.parse(List.of(SealingKeys.newKey(random)));
     private final MemoryCluster cluster = new MemoryCluster("n1");
     private final Replica replica = cluster.replica("n1");
     private final Channels channels;
 
-    ServiceFixture() {
+    public ServiceFixture() {
         var register = new MemberCommand.RegisterMember("n1", new UUID(1, 1), "http://n1", EntryCodec.FORMAT_LEVEL);
         assertInstanceOf(Replica.Result.Decided.class, replica.submit(Submission.of(register), TIMEOUT));
         var alone = new Mesh(
@@ -98,10 +101,10 @@ final class ServiceFixture implements AutoCloseable {
                 System::nanoTime);
     }
 
-    private record NoInstances() implements InstanceDirectory {
+    private final class NoInstances implements InstanceDirectory {
         @Override
         public LiveInstances fleet(MapView view) {
-            return new LiveInstances(Map.of(), true);
+            return new LiveInstances(Map.of(), peersRespond);
         }
 
         @Override
@@ -216,6 +219,10 @@ final class ServiceFixture implements AutoCloseable {
         }
     }
 
+    public StateSnapshot read() {
+        return call().context().readNewest();
+    }
+
     Call call() {
         return new Call();
     }
@@ -233,7 +240,7 @@ final class ServiceFixture implements AutoCloseable {
     }
 
     /** Returns the revision of the change. */
-    long set(String path, String json) {
+    public long set(String path, String json) {
         return done(service.commit(call().context(), release(change(path, json))))
                 .agreed()
                 .revision();

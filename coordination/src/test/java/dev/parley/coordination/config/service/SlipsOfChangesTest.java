@@ -135,6 +135,27 @@ final class SlipsOfChangesTest {
     }
 
     @Test
+    void aNewLayerPassesIfASlowPeerMayHaveItsReaders() {
+        node.set("shop/prod/x", "1");
+        refused(ChangeRefusal.Doubtful.class, commit("shop/production/x", "2"));
+
+        node.peersRespond = false;
+        done(commit("shop/production/x", "2"));
+    }
+
+    @Test
+    void aNameThatIsTooDeepForItsListIsRefused() {
+        node.set("a/b/h", "[1]");
+
+        assertEquals(
+                Doubt.LIST_ELEMENT,
+                refused(ChangeRefusal.Doubtful.class, commit("a/b/h[1]" + ".a".repeat(505), "1"))
+                        .doubt());
+        done(commit("a/b/h[1]" + ".a".repeat(31), "1"));
+        assertEquals(Optional.of("[1," + "{\"a\":".repeat(31) + "1" + "}".repeat(31) + "]"), node.valueOf("a/b/h"));
+    }
+
+    @Test
     void withoutMemoryForTheCheckOnlyALoneElementIsRefused() {
         node.set("shop/prod/on", "true");
         call.hasMemory = false;

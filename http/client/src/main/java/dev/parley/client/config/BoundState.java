@@ -1,13 +1,16 @@
 package dev.parley.client.config;
 
+import dev.parley.client.bind.VerbatimJson;
 import dev.parley.client.instance.InstanceConfig;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -28,7 +31,10 @@ public record BoundState(long revision, List<JsonNode> fragments, Map<String, St
 
     /** Unlike {@link JsonNode#equals}, this takes a map whose keys have another order for a different value. */
     public boolean hasValuesOf(BoundState other) {
-        return fragments.equals(other.fragments) && fragments.toString().equals(other.fragments.toString());
+        return fragments.equals(other.fragments)
+                && IntStream.range(0, fragments.size())
+                        .allMatch(i -> Arrays.equals(
+                                VerbatimJson.write(fragments.get(i)), VerbatimJson.write(other.fragments.get(i))));
     }
 
     /** Returns the SHA-256 digest in hexadecimal. */

@@ -1,8 +1,8 @@
 package dev.parley.http.cli.config;
 
 import dev.parley.http.cli.config.release.ChangePlan;
-import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.NodeWarnings;
@@ -25,7 +25,7 @@ final class EntryChange {
     /** One of the concurrent writers wins each round, so this many of them all succeed. */
     private static final int ATTEMPTS_MAX = 20;
 
-    private final AskingCommand command;
+    private final ChangingCommand command;
     private final ChangeOptions options;
     private final String path;
     private final byte[] value;
@@ -35,7 +35,7 @@ final class EntryChange {
     /** The release that changes the stored list, if the path names one of its elements. */
     private Optional<ObjectNode> listRelease = Optional.empty();
 
-    EntryChange(AskingCommand command, ChangeOptions options, String path, byte[] value) {
+    EntryChange(ChangingCommand command, ChangeOptions options, String path, byte[] value) {
         this.command = command;
         this.options = options;
         this.path = path;

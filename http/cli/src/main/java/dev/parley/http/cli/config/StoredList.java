@@ -1,11 +1,13 @@
 package dev.parley.http.cli.config;
 
+import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.edit.CompletedChanges;
 import dev.parley.coordination.config.edit.EntryPaths;
 import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
-import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.ChangeOptions;
+import dev.parley.http.cli.shared.client.ChangingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.client.OwnPermissions;
@@ -27,11 +29,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Reads the list in which a path names an element, and makes the release that edits it. A node of version 1.5 would wipe the list. */
 final class StoredList {
-    private final AskingCommand command;
+    private final ChangingCommand command;
     private final String path;
     private final OwnPermissions permissions;
 
-    StoredList(AskingCommand command, String path) {
+    StoredList(ChangingCommand command, String path) {
         this.command = command;
         this.path = path;
         this.permissions = new OwnPermissions(command);
@@ -52,6 +54,15 @@ final class StoredList {
 
     private Optional<ObjectNode> releaseWith(LayerPath parts, JsonNode element, long ifRevision) {
         if (!permissions.include("read config " + parts.layer() + "*")) {
+            String name = PropertyNames.of(parts.entry());
+            if (!PropertyNames.hasLargeIndex(name)) {
+                command.allow.require(
+                        Doubt.LIST_ELEMENT,
+                        "The single element " + path
+                                + " may break a list, and that cannot be checked because you may not read "
+                                + parts.layer() + ". Set the whole list at " + parts.layer()
+                                + PropertyNames.escape(PropertyNames.withoutIndex(name)) + ".");
+            }
             return Optional.empty();
         }
         NodeAnswer layer;

@@ -114,6 +114,21 @@ final class IntendedChangeTest {
     }
 
     @Test
+    void anOlderNodeGetsAnUnreadableElementOnlyByInsisting() throws IOException {
+        try (var old = new CannedNode(Map.of(
+                "/v1/access", "{\"mode\":\"enforce\"}",
+                "/v1/access/check", "{\"allowed\":false}",
+                "/v1/config-plans", "{\"revision\":1,\"entries\":[],\"warnings\":[]}",
+                "/v1/config/", "{\"revision\":2}"))) {
+            old.run("config set a/b/hosts[1] 1").assertFails(ExitCode.FAILED, "--allow list-element");
+            assertEquals(
+                    "2\n",
+                    old.run("config set a/b/hosts[1] 1 --allow list-element").output());
+            assertEquals("2\n", old.run("config set a/b/pages[404] 1").output());
+        }
+    }
+
+    @Test
     void textBecomesABooleanOnlyIfItIsNewAndOverridesOne() throws IOException {
         admin("config set shop/live/old \"false\"");
         file("application.yml", "shared: true\nword: true\n");
@@ -214,13 +229,13 @@ final class IntendedChangeTest {
     }
 
     @Test
-    void aReadOfAMistypedNameWarns() {
+    void aReadWarnsOfAnEmptyNameAndRefusesAMistypedOne() {
         for (String read : List.of("get --service %s --env %s", "explain %s --env %s", "diff --service %s prod %s")) {
             assertEquals("", errors("dev", "config " + read.formatted("orders", "prod")));
             assertTrue(errors("dev", "config " + read.formatted("orders", "prod,ue"))
                     .contains("the environment ue"));
-            assertTrue(
-                    errors("dev", "config " + read.formatted("odrers", "prod")).contains("the service odrers"));
+            node.run("dev", "config " + read.formatted("odrers", "prod"))
+                    .assertFails(ExitCode.FAILED, "Did you mean orders?");
         }
     }
 }

@@ -121,8 +121,10 @@ public final class ApplyCommand extends FilesCommand {
                 change.emergency()
                         .send(
                                 PrefixSchemas.urlOfCopy(schema.path()),
-                                url -> PrefixSchemas.attachCopy(
-                                        this, url, schema.wanted().schema()));
+                                url -> options.restoration().covers(schema)
+                                        ? PrefixSchemas.attachCopy(
+                                                this, url, schema.wanted().schema())
+                                        : put(url, schema.wanted().schema()));
             } catch (CommandFailure failure) {
                 throw failure.withContext(
                                 "the entries are stored, but the schema of " + schema.path() + " was not attached: ")

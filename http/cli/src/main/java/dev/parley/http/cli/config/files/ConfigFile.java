@@ -2,7 +2,6 @@ package dev.parley.http.cli.config.files;
 
 import dev.parley.coordination.config.edit.FileValue;
 import dev.parley.http.cli.config.files.format.FileFormat;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -43,11 +42,6 @@ public record ConfigFile(
     /** The order of the formats ranks two files only if their paths differ in nothing else. */
     boolean differsOnlyInFormat(ConfigFile other) {
         return format != other.format && stem.equals(other.stem) && directory().equals(other.directory());
-    }
-
-    /** An export brings back what a cluster has accepted before. */
-    boolean isExported() {
-        return Files.isRegularFile(directory().resolve(ExportManifest.NAME));
     }
 
     Path directory() {

@@ -62,6 +62,7 @@ final class ExportFiles {
                 values.forEach((path, value) -> export.addEntry(prefix + path, value));
             }
         });
+        export.files.forEach((name, text) -> manifest.digests().put(name, ExportManifest.digest(text)));
         return export.files;
     }
 

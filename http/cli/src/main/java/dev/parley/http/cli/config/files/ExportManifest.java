@@ -1,10 +1,12 @@
 package dev.parley.http.cli.config.files;
 
+import com.google.common.hash.Hashing;
 import dev.parley.http.cli.config.files.format.Diagnostics;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import dev.parley.http.node.config.ConfigException;
 import dev.parley.store.data.LayerPath;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,13 +29,17 @@ import tools.jackson.databind.node.ObjectNode;
  * @param secrets the {@linkplain OpenedSecrets locations} of the secrets that were exported as plain text
  * @param entries the entries that have no file, by their full paths
  * @param schemas the schemas of prefixes
+ * @param digests of the files as they were exported, including this one, by their names. Version 1.5 neither writes nor reads them
+ * @param ownDigest of this file as it was read; empty if there is no such file
  */
 record ExportManifest(
         List<String> profiles,
         SortedSet<String> objects,
         SortedSet<String> secrets,
         Map<String, JsonNode> entries,
-        Map<String, JsonNode> schemas) {
+        Map<String, JsonNode> schemas,
+        Map<String, String> digests,
+        String ownDigest) {
     /** No application can have this name, so it never collides with the file of a layer. */
     static final String NAME = "_export.json";
 
@@ -41,10 +47,21 @@ record ExportManifest(
     static final String INCOMPLETE = "{\"incomplete\": true}\n";
 
     private static final int VERSION = 1;
+    private static final String DIGESTS = "digests";
 
     static ExportManifest empty() {
+        return empty("");
+    }
+
+    private static ExportManifest empty(String ownDigest) {
         return new ExportManifest(
-                new ArrayList<>(), new TreeSet<>(), new TreeSet<>(), new TreeMap<>(), new TreeMap<>());
+                new ArrayList<>(),
+                new TreeSet<>(),
+                new TreeSet<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                ownDigest);
     }
 
     /** Reads the manifest that lies in or beside the arguments of a command, if there is one. */
@@ -74,7 +91,7 @@ record ExportManifest(
 
     /** Keeps only what describes the other files. */
     ExportManifest withoutContent() {
-        return new ExportManifest(profiles, objects, secrets, Map.of(), Map.of());
+        return new ExportManifest(profiles, objects, secrets, Map.of(), Map.of(), digests, ownDigest);
     }
 
     static ExportManifest parse(byte[] content) {
@@ -88,12 +105,13 @@ record ExportManifest(
             throw new ConfigException(NAME + ": the field version must be " + VERSION
                     + "; a newer release of Parley may have written this file");
         }
-        ExportManifest manifest = empty();
+        ExportManifest manifest = empty(digestOfManifest(new String(content, StandardCharsets.UTF_8)));
         field(json, "profiles", JsonNode::isArray).forEach(profile -> manifest.profiles.add(profile.asString("")));
         field(json, "objects", JsonNode::isArray).forEach(path -> manifest.objects.add(path.asString("")));
         field(json, "secrets", JsonNode::isArray).forEach(location -> manifest.secrets.add(location.asString("")));
         field(json, "entries", JsonNode::isObject).forEachEntry(manifest.entries::put);
         field(json, "schemas", JsonNode::isObject).forEachEntry(manifest.schemas::put);
+        json.path(DIGESTS).forEachEntry((name, digest) -> manifest.digests.put(name, digest.asString("")));
         return manifest;
     }
 
@@ -111,7 +129,22 @@ record ExportManifest(
         secrets.forEach(json.putArray("secrets")::add);
         json.putObject("entries").setAll(entries);
         json.putObject("schemas").setAll(schemas);
+        ObjectNode listed = json.putObject(DIGESTS);
+        digests.forEach(listed::put);
+        listed.put(NAME, digestOfManifest(json.toPrettyString()));
         return json.toPrettyString() + "\n";
+    }
+
+    /** Ignores carriage returns, which Git may add or remove. */
+    static String digest(String text) {
+        return Hashing.sha256()
+                .hashString(text.replace("\r", ""), StandardCharsets.UTF_8)
+                .toString();
+    }
+
+    /** Covers the text before the digests, which come last. */
+    private static String digestOfManifest(String text) {
+        return digest(text.substring(0, Math.max(0, text.lastIndexOf('"' + DIGESTS + '"'))));
     }
 
     /** Returns what the files and this manifest define together. */

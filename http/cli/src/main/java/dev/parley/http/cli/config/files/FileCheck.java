@@ -26,8 +26,11 @@ final class FileCheck {
                 warnings);
     }
 
-    /** @param storedLayers the prefixes of those that the user may read */
-    FileDoubts of(List<FileDiff> diffs, List<String> storedLayers) {
+    /**
+     * @param storedLayers the prefixes of those that the user may read
+     * @param restores whether the changes are a {@link Restoration}
+     */
+    FileDoubts of(List<FileDiff> diffs, List<String> storedLayers, boolean restores) {
         var doubts = new FileDoubts();
         var layers = new LayerDoubts(files, options.profiles, storedLayers, doubts, warnings);
         var groups = new ProfileGroups(files, storedLayers);
@@ -40,13 +43,17 @@ final class FileCheck {
                             .count()
                     >= diff.files().values().size();
             for (FileChange change : FileChange.allOf(diff)) {
-                new ValueDoubts(change, doubts).check(converted);
+                new ValueDoubts(change, doubts).check(converted, restores);
                 references.check(change, doubts);
-                layers.check(change, options.to.isEmpty(), isFirst);
+                if (!restores) {
+                    layers.check(change, options.to.isEmpty(), isFirst);
+                }
                 hasEffect.merge(change.file().name(), change.hasEffect(), Boolean::logicalOr);
                 fillsLayer |= isFirst && change.hasEffect();
             }
-            groups.check(diff, doubts);
+            if (!restores) {
+                groups.check(diff, doubts);
+            }
         }
         // An imported file whose documents are all skipped belongs to no layer, so it counts as new with a new layer.
         for (var skipped : options.notes().skippedDocuments().entrySet()) {

@@ -114,6 +114,8 @@ final class FileOptions {
 
     private ExportManifest manifest = ExportManifest.empty();
 
+    private Restoration restoration = Restoration.NONE;
+
     private FileNotes notes = new FileNotes();
 
     /** What the parsers have noticed in the files that were read. */
@@ -124,6 +126,10 @@ final class FileOptions {
     /** Empty unless the files that were read belong to an export. */
     ExportManifest manifest() {
         return manifest;
+    }
+
+    Restoration restoration() {
+        return restoration;
     }
 
     /** @throws ConfigException when a file is missing or cannot be used */
@@ -146,6 +152,8 @@ final class FileOptions {
         List<ConfigFile> files = finder.files().stream()
                 .map(file -> expand ? file.expanded() : file)
                 .toList();
+        // These options send the values to other layers than those that have accepted them.
+        restoration = to.isPresent() || application.isPresent() ? Restoration.NONE : Restoration.of(manifest, files);
         SpringDocuments documents = new SpringDocuments(known, skipDocuments, loader, warnings);
         notes = documents.notes();
         if (to.isEmpty() || files.isEmpty()) {

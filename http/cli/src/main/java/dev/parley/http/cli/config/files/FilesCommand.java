@@ -1,6 +1,8 @@
 package dev.parley.http.cli.config.files;
 
+import com.google.common.base.Suppliers;
 import dev.parley.coordination.config.change.Doubt;
+import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.coordination.config.edit.FileOrder;
 import dev.parley.coordination.config.edit.WantedLayer;
 import dev.parley.coordination.config.layer.KeyOrder;
@@ -16,8 +18,6 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.message.Percent;
 import dev.parley.store.view.ApplicationSchemas;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +45,11 @@ abstract class FilesCommand extends ChangingCommand {
 
     /** Whether the files have new passwords in plain text that could be sealed. */
     private boolean hasPlainPasswords;
+
+    /** Whether the changes are a {@link Restoration}. */
+    private boolean restores;
+
+    private final Supplier<Set<String>> ordersInRollout = Suppliers.memoize(() -> StoredOrders.inRollout(this));
 
     private final List<UnfilledLayer> unfilled = new ArrayList<>();
 
@@ -92,7 +97,14 @@ abstract class FilesCommand extends ChangingCommand {
         diffs.forEach(diff -> diff.warnOfLostTypes(this::warnOfChange));
         boolean hasLayers = options.to.isEmpty() || !files.applications().isEmpty();
         List<String> storedLayers = hasLayers ? storedPrefixes() : List.of();
-        fileDoubts = check.of(diffs, storedLayers);
+        List<SchemaChange> schemas = SchemaChange.between(files.schemas(), stored);
+        List<SchemaChange> prefixSchemas =
+                PrefixSchemas.changes(this, options.manifest().schemas());
+        restores = options.restoration()
+                .covers(
+                        diffs,
+                        Stream.concat(schemas.stream(), prefixSchemas.stream()).toList());
+        fileDoubts = check.of(diffs, storedLayers, restores);
         if (options.to.isEmpty()) {
             diffs.addAll(pruneOrListUnfilled(files, stored, storedLayers));
         }
@@ -101,11 +113,7 @@ abstract class FilesCommand extends ChangingCommand {
             listApplicationsWithoutFile(files, storedLayers);
         }
         diffs.forEach(diff -> SpringWarnings.causedBy(diff).forEach(this::warnOfChange));
-        var plan = new FilePlan(
-                diffs,
-                SchemaChange.between(files.schemas(), stored),
-                PrefixSchemas.changes(this, options.manifest().schemas()),
-                revision.orElseThrow());
+        var plan = new FilePlan(diffs, schemas, prefixSchemas, revision.orElseThrow());
         if (!plan.hasChanges()) {
             fileDoubts.standing().forEach(this::warn);
             PlanSecrets.warnings(files.layers().stream().flatMap(layer -> layer.values().values().stream()))
@@ -169,7 +177,7 @@ abstract class FilesCommand extends ChangingCommand {
 
     private List<FileDiff> compareHere(List<FileLayer> layers, StoredEntries stored) {
         return keepsOrder(layers)
-                ? FileDiff.between(layers, prefix -> withOrder(stored, prefix), stored::mayRead, this::inOrder)
+                ? FileDiff.between(layers, prefix -> withOrder(stored, prefix), stored::mayRead, this::inFreeOrder)
                 : FileDiff.between(layers, stored::below, stored::mayRead, options.prune);
     }
 
@@ -187,6 +195,13 @@ abstract class FilesCommand extends ChangingCommand {
         return LayerNames.isLayer(layer.prefix())
                 ? wanted.inOrder(new FileOrder(layer.order(), options.reorders))
                 : wanted;
+    }
+
+    /** As a node does, leaves the order to a roll-out that is changing it. */
+    private WantedLayer inFreeOrder(FileLayer layer) {
+        return !options.reorders && ordersInRollout.get().contains(layer.prefix())
+                ? layer.wanted(options.prune).inOrder(new FileOrder(layer.order(), FileOrder.Extent.NONE))
+                : inOrder(layer);
     }
 
     private Map<String, JsonNode> withOrder(StoredEntries stored, String prefix) {
@@ -242,8 +257,13 @@ abstract class FilesCommand extends ChangingCommand {
         for (UnfilledLayer layer :
                 UnfilledLayer.among(storedLayers, files, options.profiles, options.namesOnlyDirectories())) {
             if (layer.isCovered()) {
-                FileDiff deletion =
-                        FileDiff.between(new FileLayer(layer.prefix()), withOrder(stored, layer.prefix()), true);
+                Map<String, JsonNode> entries = withOrder(stored, layer.prefix());
+                if (options.pruneLayers
+                        && entries.containsKey(KeyOrder.ENTRY)
+                        && ordersInRollout.get().contains(layer.prefix())) {
+                    entries.remove(KeyOrder.ENTRY);
+                }
+                FileDiff deletion = FileDiff.between(new FileLayer(layer.prefix()), entries, true);
                 // A layer of nothing but secrets normally has no file.
                 if (deletion.writes().isEmpty()) {
                     continue;
@@ -369,16 +389,7 @@ abstract class FilesCommand extends ChangingCommand {
 
     /** Tells a node that the changes come from files, whose indices name whole lists, or from an export, which was accepted before. */
     private Map<String, String> headers() {
-        boolean isExport = options.arguments.stream().allMatch(FilesCommand::isExported);
-        return Map.of("Content-Type", "application/json", "Parley-Source", isExport ? "stored" : "files");
-    }
-
-    private static boolean isExported(Path argument) {
-        return !argument.equals(FileLoader.STANDARD_INPUT)
-                && Files.isRegularFile(
-                        Files.isDirectory(argument)
-                                ? argument.resolve(ExportManifest.NAME)
-                                : argument.resolveSibling(ExportManifest.NAME));
+        return jsonFrom(restores ? ChangeSource.STORED : ChangeSource.FILES);
     }
 
     /** Sends a release or roll-out, and rewords a refusal in terms of the files. */

@@ -72,9 +72,7 @@ final class LayerDoubts {
      * @param isFirst whether the layer holds none of the files' values yet
      */
     void check(FileChange change, boolean isDerived, boolean isFirst) {
-        if (!change.hasEffect()
-                || !LayerNames.isLayer(change.prefix())
-                || change.file().isExported()) {
+        if (!change.hasEffect() || !LayerNames.isLayer(change.prefix())) {
             return;
         }
         String service = LayerNames.applicationOf(change.prefix());

@@ -64,7 +64,7 @@ final class ProfileGroups {
 
     void check(FileDiff diff, FileDoubts doubts) {
         FileLayer layer = diff.files();
-        if (!LayerNames.isLayer(layer.prefix()) || layer.sources().stream().anyMatch(ConfigFile::isExported)) {
+        if (!LayerNames.isLayer(layer.prefix())) {
             return;
         }
         Map<String, List<String>> groups = new LinkedHashMap<>();

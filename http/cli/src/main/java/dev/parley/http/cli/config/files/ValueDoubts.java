@@ -46,12 +46,12 @@ final class ValueDoubts {
                 .toList());
     }
 
-    void check(ConvertedScalars converted) {
+    void check(ConvertedScalars converted, boolean restores) {
         // The keys of a misread file may be parts of its values, so no other sentence may name them.
         if (change.scalars().isEmpty() || checkFormat()) {
             return;
         }
-        if (!file.isExported()) {
+        if (!restores) {
             checkEncryption();
         }
         checkSpaces();

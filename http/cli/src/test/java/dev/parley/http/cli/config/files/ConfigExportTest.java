@@ -45,6 +45,10 @@ final class ConfigExportTest {
                     .forEach((name, text) -> files.add(new ConfigFile(name, text.getBytes(StandardCharsets.UTF_8))));
             files.forEach(file -> formats.add(file.format()));
             ExportManifest manifest = ExportManifest.parse(written.text().getBytes(StandardCharsets.UTF_8));
+            assertEquals(
+                    Set.of(true),
+                    Set.copyOf(Restoration.of(manifest, files).isExported().values()),
+                    "seed " + seed);
             FileSet read = manifest.complete(FileSet.of(
                     files,
                     List.of(),

@@ -217,11 +217,52 @@ final class FileDoubtsTest {
         assertRefused("./a.properties --to @/prod", "wrong-format", "looks like YAML");
     }
 
+    private void edit(String name, String from, String to) throws IOException {
+        Path file = directory.resolve(name.replace("@", service));
+        Files.writeString(file, Files.readString(file).replace(from, to));
+    }
+
     @Test
-    void anExportRestoresWhatWasAccepted() throws IOException {
-        write("@-prod.yml", "url: '{cipher}ab'");
-        write("_export.json", ExportManifest.empty().text());
+    void anExportRestoresWhatWasAcceptedUntilItIsEdited() throws IOException {
+        config("set @/prod/url --string {cipher}ab").output();
+        config("set @/prod/password --string hunter2 --allow plain-password").output();
+        config("set @/test/open true").output();
+        config("set @/_schema {\"minProperties\":0}").output();
+        config("schema set @/test/n {\"minimum\":0}").output();
+        config("export ./ --service @").output();
+        config("delete --prefix @/prod/").output();
+
+        // Neither Git's line ends nor a file that changes nothing make a difference.
+        edit("@-prod.yml", "\n", "\r\n");
+        edit("_export.json", "\n", "\r\n");
+        edit("@-test.yml", "true", "true # for now");
         config("apply ./").output();
+        assertTrue(served("prod").contains("hunter2"));
+
+        write("@-test.yml", "open: 'false'");
+        assertRefused("./", "spelled-type", "open");
+        write("@-test.yml", "open: true;url: '{cipher}ab'");
+        assertRefused("./", "encrypted-value", "url");
+        write("@-test.yml", "open: true");
+        write("@-qa.yml", "password: hunter3");
+        assertRefused("./ --env qa", "plain-password", "password");
+        write("@-qa.yml", "");
+        edit("@.schema.json", "minProperties", "max");
+        assertRefused("./ --env qa", "ineffective-rule", "max");
+        edit("@.schema.json", "max", "minProperties");
+        edit("_export.json", "minimum", "max");
+        config("apply ./ --env qa").assertFails(ExitCode.FAILED, "--allow ineffective-rule");
+    }
+
+    @Test
+    void anExportWithoutDigestsIsTrustedOnlyToFillEmptyLayers() throws IOException {
+        write("@-prod.yml", "url: '{cipher}ab';password: hunter2");
+        write("_export.json", """
+            {"version":1,"profiles":["prod"],"objects":[],"secrets":[],"entries":{},"schemas":{}}""");
+        config("apply ./").output();
+
+        edit("@-prod.yml", "hunter2", "hunter3");
+        assertRefused("./", "plain-password", "password");
     }
 
     @ParameterizedTest

@@ -348,6 +348,26 @@ final class MapOrderTest {
     }
 
     @Test
+    void aRolloutThatAddsAKeyHoldsUpNoOtherValue() throws IOException {
+        apply("shop.yml", "name: shop");
+        apply("shop-prod.yml", OPEN_FIRST);
+        apply("shop-test.yml", "b: 1\na: 2");
+        succeeds("config apply --stage zone=a:1h " + file("shop-prod.yml", "staged: 1\n" + OPEN_FIRST));
+
+        String arguments = file("shop-prod.yml", "port: 1\n" + OPEN_FIRST);
+        run(server, "config apply --order " + arguments).assertFails(1, "roll-out");
+        assertEquals(succeeds("config apply " + arguments), succeeds("config apply " + arguments));
+        succeeds("config promote shop --all --from test --to prod");
+        assertEquals(
+                Set.of("name", "rules", "port", "a", "b"),
+                Set.copyOf(RandomValues.json(tree("shop", "prod")).propertyNames()));
+
+        Files.delete(directory.resolve("shop-prod.yml"));
+        succeeds("config apply --prune-layers --env prod,test " + directory);
+        assertEquals("{\"name\":\"shop\"}", tree("shop", "prod"));
+    }
+
+    @Test
     void theOrderIsNoValue() throws IOException {
         assertTrue(server.put("/v1/config-schemas/shop/prod/", "{\"type\":\"string\"}")
                         .status()
