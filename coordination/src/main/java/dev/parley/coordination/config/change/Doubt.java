@@ -77,6 +77,11 @@ public enum Doubt {
         return Arrays.stream(values()).map(Doubt::text).sorted().collect(Collectors.joining(", "));
     }
 
+    /** The last sentence of a refused request. The commands replace it with one about their option. */
+    public static String howToInsist(String kind) {
+        return " To make the change anyway, add allow=" + kind + " to the request.";
+    }
+
     /** The name in requests, refusals and commands, such as {@code would-unseal}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

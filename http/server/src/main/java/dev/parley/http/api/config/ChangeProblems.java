@@ -133,19 +133,15 @@ public final class ChangeProblems {
         };
     }
 
-    /** The last sentence of a doubtful change's problem. The commands replace it with one about their option. */
-    public static String howToInsist(String kind) {
-        return " To make the change anyway, add " + ChangeRequests.ALLOW + "=" + kind + " to the request.";
-    }
-
     private static Problem doubtful(ChangeRefusal.Doubtful refusal) {
         Doubt doubt = refusal.doubt();
         ProblemType type = doubt == Doubt.WOULD_UNSEAL ? ProblemType.WOULD_UNSEAL : ProblemType.DOUBTFUL_CHANGE;
-        return Problem.of(type, refusal.detail() + howToInsist(doubt.text())).with(json -> {
-            json.name("path").text(refusal.path());
-            json.name(ChangeRequests.ALLOW).text(doubt.text());
-            refusal.meant().ifPresent(meant -> json.name("meant").text(meant));
-        });
+        return Problem.of(type, refusal.detail() + Doubt.howToInsist(doubt.text()))
+                .with(json -> {
+                    json.name("path").text(refusal.path());
+                    json.name(ChangeRequests.ALLOW).text(doubt.text());
+                    refusal.meant().ifPresent(meant -> json.name("meant").text(meant));
+                });
     }
 
     private static Problem restricted(Caller caller, ChangeRefusal.Restricted restricted) {

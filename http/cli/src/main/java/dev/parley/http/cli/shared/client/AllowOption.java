@@ -1,7 +1,6 @@
 package dev.parley.http.cli.shared.client;
 
 import dev.parley.coordination.config.change.Doubt;
-import dev.parley.http.api.config.ChangeProblems;
 import dev.parley.http.api.config.ChangeRequests;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
@@ -84,8 +83,7 @@ public final class AllowOption {
             String kind = failure.problem().path(ChangeRequests.ALLOW).asString("");
             throw kind.isEmpty()
                     ? failure
-                    : failure.withMessage(
-                                    String.valueOf(failure.getMessage()).replace(ChangeProblems.howToInsist(kind), ""))
+                    : failure.withMessage(String.valueOf(failure.getMessage()).replace(Doubt.howToInsist(kind), ""))
                             .withAdvice(howToInsist(kind));
         }
     }

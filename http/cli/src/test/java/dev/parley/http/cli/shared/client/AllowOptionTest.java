@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.parley.coordination.config.change.Doubt;
-import dev.parley.http.api.config.ChangeProblems;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.util.ArrayList;
@@ -54,7 +53,7 @@ class AllowOptionTest {
     @Test
     void aRefusalNamesTheOptionWhoeverHasTheDoubt() {
         ObjectNode problem = Endpoint.JSON.createObjectNode().put("allow", "would-unseal");
-        String detail = "Cause." + ChangeProblems.howToInsist("would-unseal");
+        String detail = "Cause." + Doubt.howToInsist("would-unseal");
         assertEquals(
                 "Cause. To make the change anyway, add --allow would-unseal.",
                 refusedWith(option(), "PUT", "/v1/config/a", detail, problem).getMessage());
