@@ -23,7 +23,7 @@ public sealed interface ChangeRefusal {
     /** A refusal that a sentence explains fully. */
     record Invalid(Flaw flaw, Optional<String> field, String detail) implements ChangeRefusal {}
 
-    /** The change is valid, but probably not what its author meant. See {@link Doubt#refusal}. */
+    /** The change is valid, but probably not what its author meant. See {@link RefusedChange#doubtful}. */
     record Doubtful(Doubt doubt, String path, String detail, Optional<String> meant) implements ChangeRefusal {}
 
     /** A review would replace a secret that is newer than the review. An approver cannot insist on that. */

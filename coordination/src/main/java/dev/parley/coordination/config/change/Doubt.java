@@ -90,17 +90,4 @@ public enum Doubt {
     public boolean isCheckedByNode() {
         return checkedBy == CheckedBy.NODE;
     }
-
-    /**
-     * @param path the entry, prefix or name that the request has given
-     * @param detail whole sentences with the cause and the remedy, but without a value; the API adds how to insist
-     */
-    public RefusedChange refusal(String path, String detail) {
-        return new RefusedChange(new ChangeRefusal.Doubtful(this, path, detail, Optional.empty()));
-    }
-
-    /** @param meant what the author probably meant in place of the path, which the detail names too */
-    public RefusedChange refusal(String path, String detail, String meant) {
-        return new RefusedChange(new ChangeRefusal.Doubtful(this, path, detail, Optional.of(meant)));
-    }
 }

@@ -47,7 +47,7 @@ public final class Doubts {
     /**
      * Runs the check for one doubt. Changes that are no release, such as a schema or a freeze, call this after their permissions.
      *
-     * @param check throws {@link Doubt#refusal}; if it is denied a permission or memory, or has a bug, the change passes
+     * @param check throws {@link RefusedChange#doubtful}; if it is denied a permission or memory, or has a bug, the change passes
      */
     public static void unlessAllowed(ChangeContext context, Doubt doubt, Runnable check) {
         if (context.allowed().contains(doubt)) {

@@ -52,7 +52,8 @@ public final class NewSchemas {
                 findings = wrongDepth.get().stream().toList();
             }
             if (!findings.isEmpty()) {
-                throw Doubt.INEFFECTIVE_RULE.refusal(
+                throw RefusedChange.doubtful(
+                        Doubt.INEFFECTIVE_RULE,
                         path.toString(),
                         "The schema for " + path + " has a rule that would check nothing. "
                                 + String.join(" ", findings));

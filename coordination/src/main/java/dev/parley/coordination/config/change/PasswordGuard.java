@@ -56,7 +56,8 @@ final class PasswordGuard {
         passwords.values().removeIf(Set::isEmpty);
         List<Key> paths = List.copyOf(passwords.keySet());
         if (!paths.isEmpty()) {
-            throw Doubt.PLAIN_PASSWORD.refusal(paths.getFirst().toString(), cause(paths) + " " + remedy(paths, keys));
+            throw RefusedChange.doubtful(
+                    Doubt.PLAIN_PASSWORD, paths.getFirst().toString(), cause(paths) + " " + remedy(paths, keys));
         }
     }
 

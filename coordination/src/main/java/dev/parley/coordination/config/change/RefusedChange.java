@@ -28,6 +28,19 @@ public final class RefusedChange extends RuntimeException {
         return of(Flaw.BAD_FIELD, pointer, detail);
     }
 
+    /**
+     * @param path the entry, prefix or name that the request has given
+     * @param detail whole sentences with the cause and the remedy, but without a value; the API adds how to insist
+     */
+    public static RefusedChange doubtful(Doubt doubt, String path, String detail) {
+        return new RefusedChange(new ChangeRefusal.Doubtful(doubt, path, detail, Optional.empty()));
+    }
+
+    /** @param meant what the author probably meant in place of the path, which the detail names too */
+    public static RefusedChange doubtful(Doubt doubt, String path, String detail, String meant) {
+        return new RefusedChange(new ChangeRefusal.Doubtful(doubt, path, detail, Optional.of(meant)));
+    }
+
     public static RefusedChange foreseen(Outcome.Refused why, StateSnapshot read) {
         return new RefusedChange(new ChangeRefusal.Foreseen(why, read.revision(), Optional.empty()));
     }

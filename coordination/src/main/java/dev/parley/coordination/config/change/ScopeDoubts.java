@@ -119,7 +119,7 @@ public final class ScopeDoubts {
     private static RefusedChange refusal(UnknownName unknown) {
         String detail = unknown.cause() + " No configuration would be covered under that name.";
         return unknown.meant()
-                .map(meant -> Doubt.UNKNOWN_SCOPE.refusal(unknown.name(), detail, meant))
-                .orElseGet(() -> Doubt.UNKNOWN_SCOPE.refusal(unknown.name(), detail));
+                .map(meant -> RefusedChange.doubtful(Doubt.UNKNOWN_SCOPE, unknown.name(), detail, meant))
+                .orElseGet(() -> RefusedChange.doubtful(Doubt.UNKNOWN_SCOPE, unknown.name(), detail));
     }
 }

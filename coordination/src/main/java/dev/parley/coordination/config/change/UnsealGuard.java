@@ -48,7 +48,11 @@ final class UnsealGuard {
     }
 
     static void check(StateSnapshot read, List<ConfigChange> changes) {
-        check(read, changes, 0, path -> Doubt.WOULD_UNSEAL.refusal(path, path + CAUSE + "Seal the new value."));
+        check(
+                read,
+                changes,
+                0,
+                path -> RefusedChange.doubtful(Doubt.WOULD_UNSEAL, path, path + CAUSE + "Seal the new value."));
     }
 
     /** Protects only the secrets that are newer than the checked revision. */
