@@ -171,13 +171,14 @@ final class ReleaseCommandsTest {
         assertRefused("dev", "config get shop/live/db.pool", "shop/live/db/pool defines");
         node.addLimitedUser("keeper", "read config shop/*", "read secret shop/*");
         assertRefused("keeper", "config get shop/live/db.pool --secret", "shop/live/db/pool defines");
-        assertNotes("dev", "config delete shop/live/db.pool", "shop/live/db/pool");
+        assertRefused("dev", "config delete shop/live/db.pool", "shop/live/db/pool defines");
         assertRefused("dev", "config delete shop/live/db.pool --review", "shop/live/db/pool defines");
         node.runAtTerminal("dev", "config set shop/live/db.pool 2", "")
                 .assertFails(ExitCode.OK, "also applies to shop/live/db/pool");
         assertNotes("dev", "config history --service shop --env liev", "no changes below shop/liev/");
         assertRefused("dev", "config rollback shop/liev/ 1h", "check its spelling");
-        node.runAtTerminal("dev", "config set shpo/live/n 1", "")
+        assertRefused("dev", "config set shpo/live/n 1", "Did you mean shop/live/n?");
+        node.runAtTerminal("dev", "config set shpo/live/n 1 --allow stray-path", "")
                 .assertFails(ExitCode.OK, "shpo (live): n (not set) -> 1");
         CommandRun correct = node.runAtTerminal("dev", "config set shop/live/n 1", "");
         assertEquals(
