@@ -113,7 +113,7 @@ public final class EntryCodec {
     public static final int LEVEL_OF_UNOWNED_LEASES = 25;
     // What was withdrawn stops working, and a command keeps or destroys only what its author meant.
     public static final int LEVEL_OF_SAFE_DEFAULTS = 26;
-    // The configuration keeps what its author meant: the order of maps, the rules of new schemas, and empty environments.
+    // Layers store the order of their keys, and new schemas have strict rules.
     public static final int LEVEL_OF_INTENDED_CONFIG = 27;
 
     private static final int OPEN = 1;

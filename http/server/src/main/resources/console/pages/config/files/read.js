@@ -3,7 +3,7 @@ import { jsonFault } from '../../../lib/editor.js';
 import { Decimal, parseJson, toJson } from '../../../lib/json.js';
 import { loadModule } from '../../../lib/modules.js';
 import { decodeText } from '../../../lib/text.js';
-import { BASE, isName, isProfile, layerOf, SHARED } from '../stored.js';
+import { BASE, isName, isProfile, layerOf } from '../stored.js';
 import { otherFormat } from './apparent.js';
 import { DEPTH_MAX, FileFault, TOO_DEEP, unsupported } from './faults.js';
 import { explainInvisible } from './invisible.js';

@@ -75,9 +75,7 @@ final class AuditCommandsTest {
                     List.of(".* in prod", ".* in prod", "Older entries were left out.*"),
                     run(server, ExitCode.OK, "audit", "search", "orders", "--every-read", "--limit=2"));
             assertLinesMatch(
-                    List.of(
-                            ".* 201 PUT /v1/config/<path> write config orders/prod/[^ ]*(, read config [^ ]*)*",
-                            ">> reads >>"),
+                    List.of(".* 201 PUT /v1/config/<path> write config orders/prod/[^ ]*", ">> reads >>"),
                     run(server, ExitCode.OK, "audit", "show", directory.toString()));
 
             // The node's log has both copies here, as the merged logs of two nodes would.

@@ -24,6 +24,7 @@ import dev.parley.store.storage.StateView;
 import dev.parley.store.turns.Turns;
 import dev.parley.store.view.CommandNeeds;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -131,6 +132,10 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
                 || command instanceof LedgerCommand.LoadEntries;
     }
 
+    private static boolean isConfig(Need need, Verb verb) {
+        return need.verb() == verb && need.kind() == AccessKind.CONFIG;
+    }
+
     private static boolean changesRights(Command command) {
         return command instanceof AccessCommand
                 || command instanceof Command.WhenMatches when && changesRights(when.command());
@@ -148,9 +153,15 @@ public record CallersReplica(Replica replica, AccessControl access, Caller calle
         }
         try (StateView view = newest.get()) {
             boolean isCurrent = access.denial() == Refusal.NO_RIGHT;
-            for (Need need : new CommandNeeds(view, view.position().revision(), caller.user()).of(command)) {
-                caller.trail().about(need);
+            List<Need> needs = new CommandNeeds(view, view.position().revision(), caller.user()).of(command);
+            boolean writesConfig = needs.stream().anyMatch(need -> isConfig(need, Verb.WRITE));
+            for (Need need : needs) {
                 Optional<Permission> missing = access.missing(caller.user(), need, true);
+                // The node makes a change conditional on paths that the caller has neither named nor read.
+                boolean isCondition = writesConfig && isConfig(need, Verb.READ);
+                if (missing.isPresent() || !isCondition) {
+                    caller.trail().about(need);
+                }
                 if (missing.isPresent() && !isCurrent) {
                     return Optional.of(new Result.NotApplied(Refusal.NOT_READY));
                 }
