@@ -28,7 +28,7 @@ final class FileCheck {
 
     /**
      * @param storedLayers the prefixes of those that the user may read
-     * @param restores whether the changes are a {@link Restoration}
+     * @param restores whether the changes are a {@link ExportRestoration}
      */
     FileDoubts of(List<FileDiff> diffs, List<String> storedLayers, boolean restores) {
         var doubts = new FileDoubts();

@@ -114,7 +114,7 @@ final class FileOptions {
 
     private ExportManifest manifest = ExportManifest.empty();
 
-    private Restoration restoration = Restoration.NONE;
+    private ExportRestoration restoration = ExportRestoration.NONE;
 
     private FileNotes notes = new FileNotes();
 
@@ -128,7 +128,7 @@ final class FileOptions {
         return manifest;
     }
 
-    Restoration restoration() {
+    ExportRestoration restoration() {
         return restoration;
     }
 
@@ -153,7 +153,9 @@ final class FileOptions {
                 .map(file -> expand ? file.expanded() : file)
                 .toList();
         // These options send the values to other layers than those that have accepted them.
-        restoration = to.isPresent() || application.isPresent() ? Restoration.NONE : Restoration.of(manifest, files);
+        restoration = to.isPresent() || application.isPresent()
+                ? ExportRestoration.NONE
+                : ExportRestoration.of(manifest, files);
         SpringDocuments documents = new SpringDocuments(known, skipDocuments, loader, warnings);
         notes = documents.notes();
         if (to.isEmpty() || files.isEmpty()) {

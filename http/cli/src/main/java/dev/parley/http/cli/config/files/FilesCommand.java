@@ -46,7 +46,7 @@ abstract class FilesCommand extends ChangingCommand {
     /** Whether the files have new passwords in plain text that could be sealed. */
     private boolean hasPlainPasswords;
 
-    /** Whether the changes are a {@link Restoration}. */
+    /** Whether the changes are a {@link ExportRestoration}. */
     private boolean restores;
 
     private final Supplier<Set<String>> ordersInRollout = Suppliers.memoize(() -> StoredOrders.inRollout(this));

@@ -47,7 +47,8 @@ final class ConfigExportTest {
             ExportManifest manifest = ExportManifest.parse(written.text().getBytes(StandardCharsets.UTF_8));
             assertEquals(
                     Set.of(true),
-                    Set.copyOf(Restoration.of(manifest, files).isExported().values()),
+                    Set.copyOf(
+                            ExportRestoration.of(manifest, files).isExported().values()),
                     "seed " + seed);
             FileSet read = manifest.complete(FileSet.of(
                     files,

@@ -14,10 +14,10 @@ import java.util.Map;
  * @param isExported by the names of the files, whether they are as the export wrote them
  * @param isVerified false for an export of version 1.5, which has no digests, and is therefore trusted only to fill what is empty
  */
-record Restoration(Map<String, Boolean> isExported, boolean isVerified) {
-    static final Restoration NONE = new Restoration(Map.of(), true);
+record ExportRestoration(Map<String, Boolean> isExported, boolean isVerified) {
+    static final ExportRestoration NONE = new ExportRestoration(Map.of(), true);
 
-    static Restoration of(ExportManifest manifest, List<ConfigFile> files) {
+    static ExportRestoration of(ExportManifest manifest, List<ConfigFile> files) {
         if (manifest.ownDigest().isEmpty()) {
             return NONE;
         }
@@ -33,7 +33,7 @@ record Restoration(Map<String, Boolean> isExported, boolean isVerified) {
                     : Files.isRegularFile(file.directory().resolve(ExportManifest.NAME));
             isExported.merge(file.name(), matches, Boolean::logicalAnd);
         }
-        return new Restoration(isExported, isVerified);
+        return new ExportRestoration(isExported, isVerified);
     }
 
     /** Whether files change something, and all of those come from the export. */
@@ -45,7 +45,7 @@ record Restoration(Map<String, Boolean> isExported, boolean isVerified) {
         return !(changing.isEmpty() && schemas.isEmpty())
                 && changing.stream().allMatch(this::includes)
                 && schemas.stream().allMatch(this::covers)
-                && (isVerified || layers.stream().allMatch(Restoration::isEmpty));
+                && (isVerified || layers.stream().allMatch(ExportRestoration::isEmpty));
     }
 
     boolean covers(SchemaChange schema) {
