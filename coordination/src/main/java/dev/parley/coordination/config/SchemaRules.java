@@ -29,7 +29,7 @@ public enum SchemaRules {
         return schema.path(MARK).booleanValue(false);
     }
 
-    /** The text to store for a new schema. It keeps the author's layout, and a mark that the author has written. */
+    /** Returns the text to store for a new schema. The author's formatting is kept, as is an explicit {@code x-parley-strict}. */
     public static Bytes marked(Bytes schema) {
         JsonNode json = StrictJson.stored(schema);
         if (!json.isObject() || json.has(MARK) || !dependsOnRules(json)) {

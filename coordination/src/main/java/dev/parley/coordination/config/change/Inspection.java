@@ -146,8 +146,8 @@ record Inspection(
     }
 
     /**
-     * The request, on the condition that nothing on which this inspection rests changes before the commit. A proposal has one condition,
-     * so that of the requester becomes part of it, which is equivalent if it holds on the snapshot.
+     * Returns the request with a condition that fails the commit if anything that this inspection depends on has changed. A proposal can
+     * have only one condition, so the requester's own is merged into it. That is safe if the requester's condition holds on the snapshot.
      *
      * @throws RefusedChange if no condition can cover the derived values
      */

@@ -38,7 +38,7 @@ public final class ScopeDoubts {
         Doubts.unlessAllowed(context, Doubt.UNKNOWN_SCOPE, () -> {
             try (StateSnapshot read = context.readNewest()) {
                 var needs = new CommandNeeds(read.view(), read.revision(), context.user());
-                // Without the permission, the command gets the refusal that reveals no name.
+                // A caller without permission gets the ordinary denial later, which reveals no names.
                 if (context.isRepeated(read)
                         || !needs.of((Command.ClientCommand) command).stream().allMatch(context::may)) {
                     return;

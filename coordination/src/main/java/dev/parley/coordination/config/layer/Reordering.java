@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * @param name of the map; empty for the top level
  */
 public record Reordering(String name, List<String> from, List<String> to) {
-    /** The maps that programs get in another order. */
+    /** Returns the maps whose keys are served in a different order after the change. */
     public static List<Reordering> between(MergedConfig before, MergedConfig after) {
         return before.orders().equals(after.orders()) ? List.of() : ofKeys(keysOf(before), keysOf(after));
     }

@@ -10,7 +10,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Names the scalars inside a value, such as {@code routes[0].zip}, in the same way while a file is parsed and after it was compared. */
+/** Gives each scalar in a value a name, such as {@code routes[0].zip}. The parser and the checks after a comparison share these names. */
 public final class ScalarNames {
     /** Every name repeats the keys above it, so a small file with long keys could otherwise fill the heap. */
     private static final int CHARS_MAX = 256;
