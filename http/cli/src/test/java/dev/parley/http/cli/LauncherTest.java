@@ -151,7 +151,7 @@ final class LauncherTest {
         assertTrue(
                 words("", "-o", "node", "lock", "a", "--", "node", "server.js").contains(quickCompiler));
         List<String> run = words("", "run", "orders", "--env", "dev", "--", "node", "server.js");
-        assertTrue(run.contains(quickCompiler) && run.contains("-Xms4m"), run.toString());
+        assertTrue(run.contains(quickCompiler) && run.contains("-Xms6m"), run.toString());
     }
 
     @Test
