@@ -3,6 +3,7 @@ package dev.parley.coordination.config.edit;
 import com.google.common.collect.Maps;
 import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.store.data.LayerPath;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -49,8 +50,15 @@ public record WantedLayer(
                 isLayer ? KeyOrder.of(stored.getOrDefault(KeyOrder.ENTRY, MissingNode.getInstance())) : KeyOrder.NONE;
         StoredLayer layer = isVerbatim
                 ? StoredLayer.unsplit(Maps.filterKeys(stored, values::containsKey))
-                : new StoredLayer(Maps.filterKeys(stored, entry -> !isLayer || !entry.equals(KeyOrder.ENTRY)))
-                        .withNewObjects(objects);
+                : new StoredLayer(Maps.filterKeys(stored, entry -> !isOrder(entry))).withNewObjects(objects);
         return new LayerComparison(this, layer, storedOrder, inheritsBoolean).result();
+    }
+
+    /** Below a prefix such as {@code shop/} lie the orders of several layers. They are no values, so pruning must not delete them. */
+    private boolean isOrder(String entry) {
+        return entry.endsWith(KeyOrder.ENTRY)
+                && LayerPath.of(prefix + entry)
+                        .filter(path -> path.entry().equals(KeyOrder.ENTRY))
+                        .isPresent();
     }
 }

@@ -78,7 +78,7 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
             parent.putRawValue(keys.getLast(), new RawValue(value));
 
             String applied = keys.stream().map(PropertyNames::escape).collect(Collectors.joining("/"));
-            if (!applied.equals(relative)) {
+            if (!applied.equals(relative) && !LayerPath.isKeyOrder(path)) {
                 warnings.accept("config apply will store " + path + " as " + prefix + applied);
             }
             if (value.startsWith("{") && value.contains(":")) {
@@ -94,11 +94,14 @@ record StateExtract(MapView state, String prefix, long revision, long changedAft
         return root;
     }
 
-    /** The entries of each layer are in the layer's order, which {@code config apply} takes from the file again. */
+    /**
+     * The entries of each layer are in the layer's order, which {@code config apply} takes from the file again. Above the layers it does not,
+     * so there the orders are extracted too.
+     */
     private Map<Key, Version.Live> configurationInOrder() {
         Map<String, Map<String, Version.Live>> byLayer = new LinkedHashMap<>();
         forEachWritten(Keyspace.CONFIG, (path, version) -> {
-            if (!LayerPath.isKeyOrder(path)) {
+            if (!LayerPath.isKeyOrder(path) || LayerPath.of(prefix).isEmpty()) {
                 String layer = LayerPath.of(path).map(LayerPath::layer).orElse("");
                 byLayer.computeIfAbsent(layer, absent -> new LinkedHashMap<>())
                         .put(path.toString().substring(layer.length()), version);

@@ -68,7 +68,10 @@ abstract class FilesCommand extends ChangingCommand {
 
     /** Parses all files before the first request, then reads all their layers at one revision. */
     final FilePlan plan() {
-        FileSet files = options.read(terminal.in(), this::warn);
+        FileSet read = options.read(terminal.in(), this::warn);
+        FileSet files = options.to.isEmpty()
+                ? read
+                : ExtractedOrders.separated(read, layer -> NodeComparison.keepsOrder(this, layer));
         skipped = files.skipped();
         skipped.forEach(name -> note("skipped " + name));
         if (files.isEmpty()) {
