@@ -7,8 +7,6 @@ import static java.time.temporal.ChronoField.SECOND_OF_MINUTE;
 
 import com.ethlo.time.ITU;
 import com.ethlo.time.LeapSecondException;
-import com.networknt.schema.ExecutionContext;
-import com.networknt.schema.SchemaContext;
 import com.networknt.schema.format.Format;
 import java.text.ParsePosition;
 import java.time.DateTimeException;
@@ -36,22 +34,7 @@ final class StableFormats {
     private StableFormats() {}
 
     static Format of(Format format) {
-        return new Format() {
-            @Override
-            public String getName() {
-                return format.getName();
-            }
-
-            @Override
-            public String getMessageKey() {
-                return format.getMessageKey();
-            }
-
-            @Override
-            public boolean matches(ExecutionContext evaluation, SchemaContext context, String text) {
-                return StableFormats.matches(getName(), text, other -> format.matches(evaluation, context, other));
-            }
-        };
+        return new RecheckedFormat(format, StableFormats::matches);
     }
 
     private static boolean matches(String format, String text, Predicate<String> library) {

@@ -1,7 +1,5 @@
 package dev.parley.coordination.config;
 
-import com.networknt.schema.ExecutionContext;
-import com.networknt.schema.SchemaContext;
 import com.networknt.schema.format.Format;
 import java.util.function.Predicate;
 
@@ -21,27 +19,11 @@ final class StrictFormats {
     private StrictFormats() {}
 
     static Format of(Format format, CheckBudget budget) {
-        return new Format() {
-            @Override
-            public String getName() {
-                return format.getName();
-            }
-
-            @Override
-            public String getMessageKey() {
-                return format.getMessageKey();
-            }
-
-            @Override
-            public boolean matches(ExecutionContext evaluation, SchemaContext context, String text) {
-                budget.spend(STEPS_PER_TEXT);
-                return StrictFormats.matches(
-                        getName(), text, budget, other -> format.matches(evaluation, context, other));
-            }
-        };
+        return new RecheckedFormat(format, (name, text, library) -> matches(name, text, budget, library));
     }
 
     private static boolean matches(String format, String text, CheckBudget budget, Predicate<String> library) {
+        budget.spend(STEPS_PER_TEXT);
         return switch (format) {
             // These are parsed in one pass, for which KeywordCosts has charged.
             case "uri", "uri-reference", "iri", "iri-reference" -> library.test(text);
