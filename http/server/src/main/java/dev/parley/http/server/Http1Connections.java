@@ -15,8 +15,9 @@ import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.internal.HttpConnection;
+import org.eclipse.jetty.util.thread.SerializedInvoker;
 
-/** Makes the connections of clients: Jetty's, with two differences that proxies and old clients need. */
+/** Makes the connections of clients: Jetty's, with two differences that proxies and old clients need, and without a race. */
 final class Http1Connections extends HttpConnectionFactory {
     /**
      * How long a connection may be idle between requests, after the idle time of the connector is over. It must be longer than load balancers
@@ -36,6 +37,13 @@ final class Http1Connections extends HttpConnectionFactory {
     }
 
     private static final class Http1Connection extends HttpConnection {
+        /**
+         * Jetty answers a malformed request on another thread, which then looks for the next request although the first thread may not have
+         * released the input buffer yet. The second thread would read into a buffer that the pool has given to another connection, or
+         * release it again. Reads therefore run one after the other.
+         */
+        private final SerializedInvoker reads = new SerializedInvoker("reads");
+
         private volatile boolean isIdle;
 
         Http1Connection(HttpConfiguration config, Connector connector, EndPoint client) {
@@ -58,10 +66,17 @@ final class Http1Connections extends HttpConnectionFactory {
         /** Called when an answer was sent. */
         @Override
         public void run() {
-            if (isRequestBufferEmpty()) {
-                ClientEndPoint.of(getEndPoint()).ifPresent(ClientEndPoint::expectNoInput);
-            }
-            super.run();
+            reads.run(() -> {
+                if (isRequestBufferEmpty()) {
+                    ClientEndPoint.of(getEndPoint()).ifPresent(ClientEndPoint::expectNoInput);
+                }
+                super.onFillable();
+            });
+        }
+
+        @Override
+        public void onFillable() {
+            reads.run(super::onFillable);
         }
 
         /** Called when the idle time of the connection is over. @return whether it is to be closed */
