@@ -38,6 +38,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -184,6 +185,46 @@ class ArchitectureTest {
                 .should()
                 .callConstructorWhere(targetOwner(
                         nameMatching(".*Command[$](Propose[A-Za-z]*|PutSchema|OpenReview[A-Za-z]*|ApproveReview)"))));
+    }
+
+    /**
+     * What the rules of reads, protections, reviews, roll-outs and secrets are built from: a class below {@code dev.parley} and its members.
+     * A resource that needs one of them is about to decide a rule, which belongs in {@code coordination}.
+     */
+    private static final List<String> PARTS_OF_RULES = List.of(
+            "coordination.config.read.HistoryRedactor.toOpen",
+            "coordination.config.layer.(ConfigForms|LineForms|KeyOrder)..*",
+            "coordination.config.layer.ConfigTree.of",
+            "coordination.config.change.Staging.planOf",
+            "coordination.config.change.TargetList.unknownAmong",
+            "coordination.config.review.ReviewAccess.canAdvance",
+            "coordination.config.rollout.(OwnLayers.presumed|ReasonMask.apply)",
+            "coordination.secret.SealingKeys.(seal|reseal)",
+            "store.access.AccessKind.INCIDENT",
+            "store.command.ProtectionPolicy.(<init>|accepts)",
+            "store.command.RolloutCommand[$](ReportTrial|AcceptUntried).<init>",
+            "store.config.ReviewCheck.(approvers|missingApprovals|awaitedRoles|approvalRefusal)",
+            "store.rollout.PathTrail..*",
+            "store.view.Review.(awaitsDecision|isSubmitted)",
+            "store.view.Rollout.isDue");
+
+    @Test
+    void theResourcesOfTheConfigurationBuildNoRuleOfTheirOwn() {
+        String[] resources = Stream.of("config", "plan", "review", "rollout")
+                .map(name -> "dev.parley.http.api." + name)
+                .toArray(String[]::new);
+        JavaClasses server = production.that(resideInAnyPackage(resources));
+        JavaClasses rules = production.that(resideInAPackage("dev.parley.coordination.config.."));
+        for (String part : PARTS_OF_RULES) {
+            Pattern members = Pattern.compile("dev.parley." + part);
+            ArchRule unused = noClasses()
+                    .should()
+                    .accessTargetWhere(DescribedPredicate.describe("is " + part, access -> members.matcher(
+                                    access.getTargetOwner().getName() + "." + access.getName())
+                            .matches()));
+            unused.check(server);
+            assertTrue(unused.evaluate(rules).hasViolation(), () -> "no rule uses " + part + " any more");
+        }
     }
 
     /** The pure functions stay free of requests and of the log, because the command line runs them too. */

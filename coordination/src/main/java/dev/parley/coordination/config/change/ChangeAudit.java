@@ -13,6 +13,11 @@ public interface ChangeAudit {
     /** A plan seals the secrets of one layer for another. */
     void reseals(String sourceLayer, String targetLayer);
 
+    /** As {@link #reseals}, for one secret whose new text is returned to the requester. */
+    default void copiesSecret(String sourceLayer, String targetLayer) {
+        reseals(sourceLayer, targetLayer);
+    }
+
     /**
      * Has the request recorded at every audit level, because it discloses a secret.
      *

@@ -1,4 +1,7 @@
-/** Reads the configuration from one snapshot: which entry of a layer wins, and which earlier values a caller may see. */
+/**
+ * Reads the configuration from one snapshot: which permissions that takes, which entry of a layer wins, which earlier values a caller may
+ * see, and whether two reads have the same values.
+ */
 @NullMarked
 package dev.parley.coordination.config.read;
 

@@ -1,4 +1,4 @@
-/** Checks reviews before they are opened or approved, and finds out whether their effect has changed. */
+/** Checks reviews before they are opened or approved, and finds out how far they have come and whether their effect has changed. */
 @NullMarked
 package dev.parley.coordination.config.review;
 

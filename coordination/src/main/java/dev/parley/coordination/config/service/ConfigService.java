@@ -14,6 +14,7 @@ import dev.parley.coordination.config.change.ReleaseTerms;
 import dev.parley.coordination.config.change.Released;
 import dev.parley.coordination.config.change.SchemaChanges;
 import dev.parley.coordination.config.change.ScopeDoubts;
+import dev.parley.coordination.config.change.SecretSealing;
 import dev.parley.coordination.config.change.Submitted;
 import dev.parley.coordination.config.fleet.InstanceDirectory;
 import dev.parley.coordination.config.intent.ApplyFiles;
@@ -32,19 +33,18 @@ import dev.parley.coordination.config.review.ReviewEffects;
 import dev.parley.coordination.config.review.ReviewKeys;
 import dev.parley.coordination.config.review.ReviewRequest;
 import dev.parley.coordination.config.review.ReviewSubmissions;
+import dev.parley.coordination.config.review.VisibleReviews;
+import dev.parley.coordination.config.rollout.TargetAcceptance;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.HookCommand;
-import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ReviewedChange;
-import dev.parley.store.config.ReviewCheck;
+import dev.parley.store.command.RolloutCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -59,6 +59,7 @@ public final class ConfigService {
     private final ReviewKeys reviewKeys;
     private final KnownNames names;
     private final ScopeDoubts scopes;
+    private final SecretSealing sealing;
 
     /**
      * @param nonces cryptographically strong
@@ -85,6 +86,7 @@ public final class ConfigService {
         this.reviewKeys = new ReviewKeys(keys);
         this.names = new KnownNames(directory);
         this.scopes = new ScopeDoubts(names);
+        this.sealing = new SecretSealing(keys, nonces);
     }
 
     /** The services and environments that reads are checked against. */
@@ -143,6 +145,17 @@ public final class ConfigService {
         });
     }
 
+    /** Makes the command, for {@link #submit}, that lets a roll-out go on without canaries in these targets. */
+    public ChangeResult<RolloutCommand.AcceptUntried> prepareAcceptance(
+            ChangeContext context, long rollout, List<String> targets, String comment) {
+        return ChangeResult.of(() -> TargetAcceptance.of(context, rollout, targets, comment));
+    }
+
+    /** Returns the sealed text, which a change can then store. */
+    public ChangeResult<String> seal(ChangeContext context, SecretSealing.Secret secret) {
+        return ChangeResult.of(() -> sealing.seal(context, secret));
+    }
+
     /** Checks the part of the configuration to which a hook is limited. */
     public ChangeResult<HookCommand.Save> checkHook(ChangeContext context, HookCommand.Save hook) {
         return ChangeResult.of(() -> {
@@ -178,15 +191,9 @@ public final class ConfigService {
         return ChangeResult.of(() -> reviews(context).approve(id, change));
     }
 
-    /** As {@link ReviewEffects#outdatedIn}. */
-    public Function<ReviewCheck, Optional<Outcome.ReviewOutdated>> outdatedReviews(
-            ChangeContext context, StateSnapshot read) {
-        return effects.outdatedIn(context, read);
-    }
-
-    /** As {@link ReviewKeys#obstacle}. */
-    public Optional<String> missingKey(ReviewCheck review) {
-        return reviewKeys.obstacle(review);
+    /** The result is valid while the snapshot is open. */
+    public VisibleReviews visibleReviews(ChangeContext context, StateSnapshot read) {
+        return new VisibleReviews(context, read, effects, reviewKeys);
     }
 
     private ReviewSubmissions reviews(ChangeContext context) {

@@ -5,6 +5,7 @@ import dev.parley.coordination.config.ConfigNotifier;
 import dev.parley.coordination.config.ConfigProposer;
 import dev.parley.coordination.config.RolloutReaders;
 import dev.parley.coordination.config.queue.ChangeQueue;
+import dev.parley.coordination.config.rollout.ReasonMask;
 import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.coordination.health.StatusBoard;
 import dev.parley.coordination.process.ProcessWait;
@@ -103,7 +104,6 @@ import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.secret.CredentialResealResource;
 import dev.parley.http.api.secret.CredentialSealer;
-import dev.parley.http.api.secret.ReasonMask;
 import dev.parley.http.api.secret.SecretHealth;
 import dev.parley.http.api.secret.SecretListResource;
 import dev.parley.http.api.settings.HttpConfig;
@@ -276,7 +276,7 @@ public final class Routes implements Protocol {
                 new ConfigListResource(digestReads),
                 new ConfigAppListResource(),
                 new ConfigAppResource(applicationReads),
-                new ConfigSealResource(config.sealingKeys(), node.environment().secrets()),
+                new ConfigSealResource(configService),
                 new SecretListResource(config.sealingKeys()),
                 new OpenSecretResource(config.sealingKeys()),
                 new ConfigHistoryResource(),

@@ -1,7 +1,7 @@
 package dev.parley.http.api.access;
 
+import dev.parley.coordination.config.rollout.RolloutAccess;
 import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.store.access.Verb;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
@@ -96,7 +96,7 @@ final class DeletionConsequences {
     }
 
     private String pausedRollout(Rollout rollout) {
-        return (RolloutAccess.mayRead(caller, rollout) ? "roll-out " + rollout.id() : "a roll-out")
+        return (RolloutAccess.mayRead(caller::may, rollout) ? "roll-out " + rollout.id() : "a roll-out")
                 + " was paused, because it relied on the exemption of " + rollout.author();
     }
 

@@ -7,6 +7,7 @@ import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.coordination.config.read.KnownNames;
+import dev.parley.coordination.config.read.LayerAccess;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.caller.Caller;
@@ -26,10 +27,7 @@ import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
-import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Lazy;
-import dev.parley.store.rollout.PathTrail;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +42,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the layers of applications at one revision, for Parley's own route and for Spring's. It checks the caller's permissions layer by
- * layer, and it is the only place that opens secrets for a client.
+ * Reads the layers of applications at one revision, for Parley's own route and for Spring's. It requires the permissions that
+ * {@link LayerAccess} names, waits for changes, and shares the merges and their opened secrets among the clients.
  */
 public final class ApplicationReads {
     /** The permissions for layers depend on which layers have entries, so they are checked during the read. */
@@ -133,9 +131,8 @@ public final class ApplicationReads {
         });
     }
 
-    /** A client that has values is running, and must keep getting changes. The names of an earlier revision are not judged. */
     private void refuseMistyped(ApiRequest request, OpenRead read, Query query, List<ConfigLayer> found) {
-        if (request.hasHeader("If-None-Match") || read.isHistorical()) {
+        if (!LayerAccess.judgesNames(read, request.hasHeader("If-None-Match"))) {
             return;
         }
         names.mistyped(read.view(), query.applications(), query.profiles(), found, request.caller()::may)
@@ -231,13 +228,7 @@ public final class ApplicationReads {
     }
 
     private static void authorize(Caller caller, OpenRead read, List<String> layers) {
-        for (String layer : layers) {
-            KeyRange range = range(layer);
-            Need need = Need.of(Verb.READ, AccessKind.CONFIG, range);
-            if (!caller.may(need) && !isEmpty(read, range)) {
-                caller.require(need);
-            }
-        }
+        LayerAccess.lacking(read, layers, caller::may).forEach(caller::require);
     }
 
     private MergeCache.Result authorizedMerge(
@@ -277,33 +268,9 @@ public final class ApplicationReads {
     /** A merge that may contain withheld values depends on the caller, so it is not shared through the cache. */
     private MergeCache.Result merge(Caller caller, OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
         MergeCache.Result shared = merges.merge(read, prefixes, reserveHeap);
-        boolean needsRedaction = read.isHistorical()
-                && !shared.layers().stack().layers().stream()
-                        .map(ConfigLayer::prefix)
-                        .allMatch(layer -> caller.may(HistoryRedactor.toOpen(layer)));
-        return needsRedaction
+        return LayerAccess.needsRedaction(read, shared.layers().stack().layers(), caller::may)
                 ? MergeCache.mergeNow(read.redactedBy(new HistoryRedactor(caller::may)), prefixes, reserveHeap)
                 : shared;
-    }
-
-    /**
-     * A layer that a roll-out is changing counts as not empty, or a caller without permission could have a say in that roll-out.
-     */
-    private static boolean isEmpty(OpenRead read, KeyRange layer) {
-        boolean[] empty = {true};
-        long newest = read.view().position().revision();
-        read.view()
-                .scan(
-                        Keyspace.CONFIG_TRAIL,
-                        layer,
-                        newest,
-                        false,
-                        (path, trail) ->
-                                empty[0] = PathTrail.of(trail).running().isEmpty());
-        if (empty[0]) {
-            read.scan(Keyspace.CONFIG, layer, false, (path, entry) -> empty[0] = LayerPath.isKeyOrder(path));
-        }
-        return empty[0];
     }
 
     private ConfigLayer open(ConfigLayer layer) {

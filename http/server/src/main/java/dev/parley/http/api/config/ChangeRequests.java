@@ -86,12 +86,17 @@ public final class ChangeRequests {
 
     /** The context for a call that submits nothing, and waits for nothing. */
     public static ChangeContext readOnly(ApiRequest request) {
+        return readOnly(request, Duration.ZERO);
+    }
+
+    /** The context for a call that submits nothing, but reads the newest state. */
+    public static ChangeContext readOnly(ApiRequest request, Duration timeout) {
         return new ChangeContext(
                 new HttpRequester(request),
                 request.replica(),
                 new HttpEnvelope(request, NO_HEADERS, Bytes.EMPTY),
                 new TrailAudit(request.trail()),
-                Duration.ZERO,
+                timeout,
                 Set.of(),
                 Optional.empty());
     }
@@ -196,6 +201,11 @@ public final class ChangeRequests {
         @Override
         public void reseals(String sourceLayer, String targetLayer) {
             trail.describe("reseal secrets of " + sourceLayer + " for " + targetLayer + " in a preview");
+        }
+
+        @Override
+        public void copiesSecret(String sourceLayer, String targetLayer) {
+            trail.describe("reseal a secret of " + sourceLayer + " for " + targetLayer);
         }
 
         @Override

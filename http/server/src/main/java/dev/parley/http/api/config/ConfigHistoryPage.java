@@ -1,27 +1,21 @@
 package dev.parley.http.api.config;
 
 import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.rollout.RolloutAccess;
 import dev.parley.http.api.answer.ConfigJson;
-import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadableFilter;
-import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Times;
-import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
 import dev.parley.store.config.ConfigHistoryItem;
 import dev.parley.store.config.ReplacedValues;
 import dev.parley.store.config.ReplacedValues.Replaced;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
-import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Version;
 import dev.parley.store.storage.StateView;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollout;
-import dev.parley.store.view.Rollouts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,16 +109,8 @@ final class ConfigHistoryPage {
         step.clearance().ifPresent(clearance -> textUnlessEmpty("author", clearance.author()));
     }
 
-    /** A reason can quote any value of its roll-out. The paths of a roll-out that is no longer kept are unknown. */
     private String visible(Reason reason) {
-        Caller caller = filter.caller();
-        if (caller.may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.ALL))) {
-            return reason.text();
-        }
-        return Rollouts.find(state, reason.rollout())
-                .filter(rollout -> RolloutAccess.mayRead(caller, rollout))
-                .map(rollout -> RolloutAccess.visibleReason(caller, state, rollout.withReason(reason.text())))
-                .orElse("");
+        return RolloutAccess.visibleReason(filter.caller()::may, state, reason.rollout(), reason.text());
     }
 
     private void writeOldValues(ConfigHistoryItem item) {

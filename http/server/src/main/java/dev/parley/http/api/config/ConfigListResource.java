@@ -1,13 +1,10 @@
 package dev.parley.http.api.config;
 
-import dev.parley.coordination.config.layer.ConfigLayer;
-import dev.parley.coordination.config.layer.KeyOrder;
-import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.ProgramForm;
-import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.coordination.config.read.HistoryRedactor;
 import dev.parley.coordination.config.read.LayerReader;
+import dev.parley.coordination.config.read.PrefixListing;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
@@ -22,19 +19,13 @@ import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
-import dev.parley.store.data.Keyspace;
-import dev.parley.store.view.ConfigEntry;
 import io.javalin.http.Context;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /** {@code /v1/config} and {@code /v1/config-diff}: all entries with a prefix, and what differs between two revisions. */
 public final class ConfigListResource implements Resource {
@@ -72,7 +63,7 @@ public final class ConfigListResource implements Resource {
                     ReadableFilter.PARAMETER, "The parameter \"readable\" cannot be combined with a client name.");
         }
         boolean isRelative = params.flag("relative");
-        Bytes folder = folder(params.bound("prefix").orElse(Bytes.EMPTY));
+        Bytes folder = PrefixListing.folder(params.bound("prefix").orElse(Bytes.EMPTY));
         KeyRange range = isRelative ? KeyRange.prefix(folder) : prefix(params);
         var redactor = new HistoryRedactor(request.caller()::may);
         var filter = ReadableFilter.of(request.caller(), params, range);
@@ -80,10 +71,12 @@ public final class ConfigListResource implements Resource {
         Function<OpenRead, Answer> evaluate = read -> {
             try (DigestEvaluation evaluation = pending.evaluation(read)) {
                 OpenRead visible = filter.apply(read).redactedBy(redactor);
-                Listing listing = isRelative
-                        ? relative(visible, evaluation::reserveHeap, folder, form)
-                        : absolute(visible, range, form);
-                String digest = DigestReads.digest(listing.layers());
+                PrefixListing listing = ConfigReads.bounded(
+                        visible,
+                        () -> isRelative
+                                ? PrefixListing.relative(visible, evaluation::reserveHeap, folder, form)
+                                : PrefixListing.absolute(visible, range, form));
+                String digest = listing.digest();
                 Answer answer = evaluation.clientHas(digest)
                         ? Answer.of(304)
                         : Answer.of(200).stored(form.mediaType(), listing.body().get());
@@ -93,44 +86,6 @@ public final class ConfigListResource implements Resource {
             }
         };
         return filter.mark(pending.start(List.of(range), evaluate).join().get());
-    }
-
-    /** @param body is rendered only for a client that does not have these layers yet */
-    private record Listing(List<ConfigLayer> layers, Supplier<byte[]> body) {}
-
-    /** Paths are relative to a whole folder, so {@code shop} means {@code shop/} and does not match {@code shopping}. */
-    private static Bytes folder(Bytes prefix) {
-        if (prefix.size() == 0 || prefix.at(prefix.size() - 1) == '/' || prefix.size() > Key.SIZE_BYTES_MAX) {
-            return prefix;
-        }
-        byte[] folder = Arrays.copyOf(prefix.unsafeArray(), prefix.size() + 1);
-        folder[prefix.size()] = '/';
-        return Bytes.wrap(folder);
-    }
-
-    private static Listing relative(OpenRead read, LongConsumer reserveHeap, Bytes folder, ProgramForm form) {
-        if (form == ProgramForm.PROPERTIES || form == ProgramForm.ENV) {
-            LayerReader.Merged merged =
-                    ConfigReads.bounded(read, () -> LayerReader.merge(read, List.of(folder), reserveHeap));
-            return new Listing(
-                    merged.layers(),
-                    () -> ConfigForms.relativeLines(
-                            form, merged.config().inOrder(merged.config().scalars(), Scalar::name)));
-        }
-        Map<String, Bytes> entries =
-                ConfigReads.bounded(read, () -> LayerReader.entries(read, KeyRange.prefix(folder), folder.size()));
-        KeyOrder order = LayerNames.isLayer(folder.utf8())
-                ? read.get(Keyspace.CONFIG, Key.of(folder.utf8() + KeyOrder.ENTRY))
-                        .map(live -> new KeyOrder(ConfigEntry.of(live).json()))
-                        .orElse(KeyOrder.NONE)
-                : KeyOrder.NONE;
-        return new Listing(
-                List.of(new ConfigLayer("", entries, order)), () -> ConfigForms.relative(form, entries, order));
-    }
-
-    private static Listing absolute(OpenRead read, KeyRange range, ProgramForm form) {
-        Map<String, Bytes> entries = entries(read, range);
-        return new Listing(List.of(new ConfigLayer("", entries)), () -> ConfigForms.absolute(form, entries));
     }
 
     private static Map<String, Bytes> entries(OpenRead read, KeyRange range) {

@@ -1,11 +1,10 @@
 package dev.parley.http.api.config;
 
+import dev.parley.coordination.config.change.ChangeContext;
+import dev.parley.coordination.config.change.SecretSealing.Secret;
 import dev.parley.coordination.config.layer.LayerNames;
-import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.coordination.secret.SealedText;
-import dev.parley.coordination.secret.SealingFailure;
-import dev.parley.coordination.secret.SealingKeys;
-import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -18,32 +17,19 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.KeyRange;
 import io.javalin.http.Context;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.random.RandomGenerator;
-import tools.jackson.databind.node.StringNode;
 
 /** {@code /v1/config-seals}: seals a secret for one layer, or reseals one with the current key or for another layer. Nothing is stored. */
 public final class ConfigSealResource implements Resource {
     /** JSON can spell each byte of the secret with six characters. */
     private static final int BODY_BYTES_MAX = 6 * SealedText.SECRET_BYTES_MAX + (4 << 10);
 
-    /** @param source the layer to which a sealed value is bound */
-    private record Secret(String source, String layer, String value, boolean isSealed) {}
+    private final ConfigService service;
 
-    private final SealingKeys keys;
-    private final RandomGenerator nonces;
-
-    /** @param nonces cryptographically strong */
-    public ConfigSealResource(SealingKeys keys, RandomGenerator nonces) {
-        this.keys = keys;
-        this.nonces = nonces;
+    public ConfigSealResource(ConfigService service) {
+        this.service = service;
     }
 
     @Override
@@ -55,35 +41,10 @@ public final class ConfigSealResource implements Resource {
 
     private Answer seal(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        Duration timeout = request.onlyTimeout();
-        Secret secret = parse(request);
-        request.caller().require(Need.of(Verb.WRITE, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(secret.layer()))));
-        // The caller's permissions are checked against the newest state.
-        new ReadLevel(false, 0, Optional.empty(), timeout)
-                .open(request.replica())
-                .close();
-        if (!secret.source().equals(secret.layer())) {
-            request.trail().describe("reseal a secret of " + secret.source() + " for " + secret.layer());
-            // The copy discloses the secret to every reader of the other layer.
-            request.caller().require(HistoryRedactor.toOpen(secret.source()));
-            request.caller().trail().requireRecord();
-        }
-        try {
-            String sealed = secret.isSealed()
-                    ? keys.reseal(secret.source(), secret.layer(), secret.value(), nonces)
-                    : keys.seal(secret.layer(), secret.value(), nonces);
-            return Answer.json(
-                    200,
-                    new JsonWriter(256).object().name("sealed").text(sealed).end());
-        } catch (SealingFailure failure) {
-            boolean hasKey = secret.isSealed()
-                    && keys.ids()
-                            .containsAll(SealedText.keyIds(Bytes.utf8(
-                                    StringNode.valueOf(secret.value()).toString())));
-            throw hasKey
-                    ? Problem.field("/sealed", failure.sentence())
-                    : Problem.of(ProblemType.KEY_MISSING, failure.sentence());
-        }
+        ChangeContext context = ChangeRequests.readOnly(request, request.onlyTimeout());
+        String sealed = ChangeProblems.orRefuse(request, service.seal(context, parse(request)));
+        return Answer.json(
+                200, new JsonWriter(256).object().name("sealed").text(sealed).end());
     }
 
     private static Secret parse(Request request) {

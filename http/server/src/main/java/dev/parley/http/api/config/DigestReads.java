@@ -1,9 +1,5 @@
 package dev.parley.http.api.config;
 
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
-import dev.parley.coordination.config.layer.ConfigLayer;
-import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.http.api.instance.InstanceReads;
 import dev.parley.http.api.instance.InstanceRegistry;
 import dev.parley.http.api.instance.SessionRead;
@@ -15,7 +11,6 @@ import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Preferences;
-import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
@@ -32,7 +27,6 @@ import java.util.function.Supplier;
  * of the entries could not serve as a tag, because it does not rise when an entry is deleted.
  */
 public final class DigestReads {
-    private static final int DIGEST_DIGITS = 32;
 
     private final LongPoll longPoll;
     private final ConfigClients clients;
@@ -137,21 +131,5 @@ public final class DigestReads {
         DigestEvaluation evaluation(OpenRead read) {
             return new DigestEvaluation(request, read, session, clients.reader());
         }
-    }
-
-    static String digest(List<ConfigLayer> layers) {
-        Hasher digest = Hashing.sha256().newHasher();
-        for (ConfigLayer layer : layers) {
-            // The lengths keep different contents from running together into the same bytes.
-            BinaryWriter out = new BinaryWriter(1 << 12)
-                    .text(layer.prefix())
-                    .i32(layer.entries().size() + (layer.order().isEmpty() ? 0 : 1));
-            layer.entries().forEach((path, json) -> out.text(path).longBytes(json));
-            if (!layer.order().isEmpty()) {
-                out.text(KeyOrder.ENTRY).longBytes(layer.order().json());
-            }
-            digest.putBytes(out.toBytes().unsafeArray());
-        }
-        return digest.hash().toString().substring(0, DIGEST_DIGITS);
     }
 }

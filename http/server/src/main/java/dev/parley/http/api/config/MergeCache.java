@@ -2,18 +2,13 @@ package dev.parley.http.api.config;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.hash.Hashing;
 import com.google.common.primitives.Ints;
-import dev.parley.coordination.config.layer.ConfigLayer;
-import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.LayerStack;
-import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.LayerAccess;
+import dev.parley.coordination.config.read.LayerHashes;
 import dev.parley.coordination.config.read.LayerReader;
-import dev.parley.coordination.secret.SealedText;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -21,9 +16,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MemoryBudget;
 import dev.parley.store.data.Version;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongConsumer;
@@ -160,51 +153,16 @@ public final class MergeCache {
     /** Merges without the cache. */
     static Result mergeNow(OpenRead read, List<Bytes> prefixes, LongConsumer reserveHeap) {
         LayerReader.Merged merged = ConfigReads.bounded(read, () -> LayerReader.merge(read, prefixes, reserveHeap));
-        List<Need> toOpen = merged.layers().stream()
-                .filter(layer -> layer.entries().values().stream().anyMatch(SealedText::needsOpening))
-                .map(layer -> HistoryRedactor.toOpen(layer.prefix()))
-                .toList();
-        List<Need> needs = merged.layers().stream()
-                .map(layer -> Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer.prefix()))))
-                .toList();
+        List<Need> toOpen = LayerAccess.toOpen(merged.layers());
         var layers = new ApplicationLayers(new LayerStack(read.revision(), merged.layers()), merged.config());
         // Layers with secrets are kept twice: sealed and opened.
         long heapBytes = merged.heapBytes() * (toOpen.isEmpty() ? 1 : 2);
-        return new Result(layers, etag(merged), needs, toOpen, layerHashes(prefixes, merged), heapBytes);
-    }
-
-    /** A change in one layer can alter the order of another layer's entries, so only the order of rivals counts. */
-    private static List<Integer> layerHashes(List<Bytes> prefixes, LayerReader.Merged merged) {
-        Map<String, Integer> hashes = new HashMap<>();
-        for (ConfigLayer layer : merged.layers()) {
-            layer.entries().keySet().stream()
-                    .filter(entry -> merged.rivals().contains(layer.prefix() + entry))
-                    .forEach(entry -> hashes.merge(layer.prefix(), entry.hashCode(), (hash, next) -> 31 * hash + next));
-        }
-        merged.layers().forEach(layer -> layer.stored()
-                .forEach((entry, json) -> hashes.merge(
-                        layer.prefix(),
-                        Hashing.murmur3_32_fixed()
-                                .newHasher()
-                                .putUnencodedChars(entry)
-                                .putBytes(json.unsafeArray())
-                                .hash()
-                                .asInt(),
-                        Integer::sum)));
-        return prefixes.stream()
-                .map(prefix -> hashes.getOrDefault(prefix.utf8(), 0))
-                .toList();
-    }
-
-    /** During a rolling upgrade, an old and a new node must not give the same tag to different bodies. */
-    private static String etag(LayerReader.Merged merged) {
-        List<ConfigLayer> hashed = new ArrayList<>(merged.layers());
-        // Former releases differ in when Spring's route makes the default profile's source conditional.
-        boolean hasDefault = hashed.stream()
-                .anyMatch(layer -> LayerNames.profileOf(layer.prefix()).equals(LayerNames.DEFAULT));
-        if (hasDefault || merged.config().differsFromFormerReleases()) {
-            hashed.add(new ConfigLayer("merged as of format level 10", Map.of()));
-        }
-        return DigestReads.digest(hashed);
+        return new Result(
+                layers,
+                LayerHashes.digest(merged),
+                LayerAccess.toRead(merged.layers()),
+                toOpen,
+                LayerHashes.ofEach(prefixes, merged),
+                heapBytes);
     }
 }

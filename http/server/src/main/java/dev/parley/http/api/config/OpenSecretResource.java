@@ -1,6 +1,6 @@
 package dev.parley.http.api.config;
 
-import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.LayerAccess;
 import dev.parley.coordination.secret.SealingFailure;
 import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.http.api.read.ReadLevel;
@@ -64,8 +64,7 @@ public final class OpenSecretResource implements Resource {
         }
         return ConfigReads.answer(level, request.replica(), read -> {
             Optional<String> layer = LayerPath.split(path).map(LayerPath::layer);
-            // An earlier version may be a password in plain text, so the permission does not depend on the value.
-            layer.map(HistoryRedactor::toOpen).ifPresent(request.caller()::require);
+            LayerAccess.toShow(path).ifPresent(request.caller()::require);
             Version.Live entry = read.get(Keyspace.CONFIG, path)
                     .orElseThrow(() -> read.mark(
                             Problem.of(ProblemType.NO_SUCH_PATH, "The configuration has no entry " + path + ".")));

@@ -1,8 +1,8 @@
 /**
  * The configuration: proposals and the votes on them, releases, schemas, and who runs what.
  *
- * <p><b>A service's configuration</b> consists of layers. It is read by {@code ApplicationReads}, which checks
- * permissions layer by layer and decrypts secret values with {@code SealingKeys}. {@code MergedConfig} merges the
+ * <p><b>A service's configuration</b> consists of layers. It is read by {@code ApplicationReads}, which requires
+ * the permissions that {@code LayerAccess} names, and decrypts secret values with {@code SealingKeys}. {@code MergedConfig} merges the
  * layers; it is a pure function that {@code parley run} uses too. The long polls of a service's instances need no
  * threads. They share one wait for changes through {@code SharedWaits}, and one merged result through
  * {@code MergeCache}. The command line and the console parse configuration files, and {@code ConsoleUploadBrowserTest}

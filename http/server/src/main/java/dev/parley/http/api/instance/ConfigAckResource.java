@@ -1,18 +1,18 @@
 package dev.parley.http.api.instance;
 
+import dev.parley.coordination.config.rollout.AckReasons;
+import dev.parley.coordination.config.rollout.OwnLayers;
+import dev.parley.coordination.config.rollout.ReasonMask;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.poll.WatchedRange;
-import dev.parley.http.api.read.AckReasons;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.read.OwnLayers;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.api.secret.ReasonMask;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Cursor;
@@ -91,10 +91,10 @@ public final class ConfigAckResource implements Resource {
         }
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
             List<String> own = OwnLayers.presumed(
-                    request.caller(), read, Stream.of(report.scope().range()));
+                    request.caller()::may, read, Stream.of(report.scope().range()));
             String reason = mask.apply(
                     report.reason(),
-                    request.caller(),
+                    request.caller()::may,
                     read,
                     ReasonMask.withOwn(
                             ReasonMask.layersAround(report.scope().text().utf8()), own),
@@ -167,7 +167,8 @@ public final class ConfigAckResource implements Resource {
         ReadLevel level = ReadLevel.of(params);
         try (OpenRead read =
                 after.map(cursor -> level.at(cursor.revision())).orElse(level).open(request.replica())) {
-            Page page = new Page(wanted, new AckReasons(request.caller(), read.view()), limit);
+            Page page = new Page(
+                    wanted, new AckReasons(request.caller().user(), request.caller()::may, read.view()), limit);
             read.scan(
                     Keyspace.CONFIG_ACK,
                     after.map(cursor -> cursor.rest(range, false)).orElse(range),

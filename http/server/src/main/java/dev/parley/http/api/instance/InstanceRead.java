@@ -6,9 +6,9 @@ import dev.parley.coordination.config.fleet.ProgramScope;
 import dev.parley.coordination.config.fleet.RolloutExposure;
 import dev.parley.coordination.config.fleet.Sighting;
 import dev.parley.coordination.config.fleet.VersionTag;
+import dev.parley.coordination.config.rollout.OwnLayers;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.read.OwnLayers;
 import dev.parley.http.api.read.ReadLevel;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.Answer;
@@ -139,15 +139,17 @@ public final class InstanceRead {
             List<Long> revisions = Stream.concat(report.received().stream(), report.running().stream())
                     .map(VersionTag::revision)
                     .toList();
-            maskedReason = node.mask().apply(report.reason(), request.caller(), read, instance.layers(), revisions);
+            maskedReason =
+                    node.mask().apply(report.reason(), request.caller()::may, read, instance.layers(), revisions);
         }
         return maskedReason;
     }
 
     private List<String> ownLayers(InstancePoll report, OpenRead read) {
         if (ownLayers == null) {
-            ownLayers =
-                    report.reason().isEmpty() ? List.of() : OwnLayers.among(request.caller(), read, instance.layers());
+            ownLayers = report.reason().isEmpty()
+                    ? List.of()
+                    : OwnLayers.among(request.caller()::may, read, instance.layers());
         }
         return ownLayers;
     }

@@ -4,10 +4,10 @@ import dev.parley.coordination.config.fleet.InstanceIdentity;
 import dev.parley.coordination.config.fleet.Sighting;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
-import dev.parley.http.api.read.AckReasons;
+import dev.parley.coordination.config.rollout.AckReasons;
+import dev.parley.coordination.config.rollout.OwnLayers;
+import dev.parley.coordination.config.rollout.RolloutAccess;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.read.OwnLayers;
-import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
@@ -81,7 +81,7 @@ final class InstanceStates {
             ApiRequest request, OpenRead read, LayerDigests digests, ExposureCache exposures, String application) {
         this.exposures = exposures;
         this.request = request;
-        this.ackReasons = new AckReasons(request.caller(), read.view());
+        this.ackReasons = new AckReasons(request.caller().user(), request.caller()::may, read.view());
         this.read = read;
         this.digests = digests;
         this.application = application;
@@ -115,7 +115,7 @@ final class InstanceStates {
         return Rollouts.reader(read.view(), rollout.rollout(), client.name())
                 .filter(reader -> reader.said() == Said.REJECTED)
                 .flatMap(reader -> Rollouts.find(read.view(), rollout.rollout())
-                        .map(found -> RolloutAccess.visibleReason(request.caller(), found, reader)));
+                        .map(found -> RolloutAccess.visibleReason(request.caller()::may, found, reader)));
     }
 
     private boolean isCanary(Sighting sighting, ConfigClient client, List<Layer> layers) {
@@ -132,7 +132,8 @@ final class InstanceStates {
 
     private boolean mayReadAll(Sighting sighting, List<Layer> readable) {
         // An instance that reads several applications has layers beyond those of the listed one.
-        return OwnLayers.mayRead(request.caller(), sighting.known().report().ownLayers())
+        return OwnLayers.mayRead(
+                        request.caller()::may, sighting.known().report().ownLayers())
                 && LayerNames.prefixes(List.of(application), sighting.profiles()).stream()
                         .map(Bytes::utf8)
                         .allMatch(prefix -> readable.stream()

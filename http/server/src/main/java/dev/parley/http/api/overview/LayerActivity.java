@@ -1,19 +1,16 @@
 package dev.parley.http.api.overview;
 
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.rollout.RolloutAccess;
 import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.config.ChangeRequests;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.read.RolloutAccess;
-import dev.parley.http.api.review.ReviewJson;
 import dev.parley.http.api.route.ApiRequest;
-import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.LayerPath;
-import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import java.util.ArrayList;
@@ -55,7 +52,7 @@ final class LayerActivity {
     private void addRollouts(OpenRead read) {
         Map<String, Long> newestStarts = new HashMap<>();
         Rollouts.visit(read.view(), read.revision(), rollout -> {
-            if (RolloutAccess.mayRead(request.caller(), rollout)) {
+            if (RolloutAccess.mayRead(request.caller()::may, rollout)) {
                 for (String layer : layersOf(rollout.paths())) {
                     long newestStart =
                             newestStarts.merge(layer, rollout.begun().getFirst().revision(), Math::max);
@@ -72,14 +69,9 @@ final class LayerActivity {
     }
 
     private void addReviews(OpenRead read, ConfigService service) {
-        var outdated = service.outdatedReviews(ChangeRequests.readOnly(request), read);
-        Reviews.all(read.view(), read.revision()).stream()
-                .filter(review -> review.awaitsDecision(read.view()))
-                .map(review -> new ReviewCheck(read.view(), read.revision(), review))
-                .filter(check -> ReviewJson.access(request.caller()).isVisible(check)
-                        && outdated.apply(check).isEmpty())
-                .forEach(check -> layersOf(check.paths())
-                        .forEach(layer -> add(reviews, layer, check.review().id())));
+        service.visibleReviews(ChangeRequests.readOnly(request), read).pending().forEach(check -> layersOf(
+                        check.paths())
+                .forEach(layer -> add(reviews, layer, check.review().id())));
     }
 
     private <T> void add(Map<String, List<T>> byLayer, String layer, T item) {

@@ -1,13 +1,13 @@
 package dev.parley.http.api.review;
 
 import dev.parley.coordination.config.change.ChangeContext;
-import dev.parley.coordination.config.change.Staging;
+import dev.parley.coordination.config.change.ProtectionAccess;
+import dev.parley.coordination.config.change.RequestedPolicy;
 import dev.parley.coordination.config.change.Submitted;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
-import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.caller.WriteHeaders;
 import dev.parley.http.api.config.ChangeProblems;
 import dev.parley.http.api.config.ChangeRequests;
@@ -39,17 +39,13 @@ import dev.parley.store.command.ProtectionCommand;
 import dev.parley.store.command.ProtectionPolicy;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
-import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.ProfilePaths;
-import dev.parley.store.rollout.RolloutPlan;
 import dev.parley.store.view.Protections;
 import dev.parley.store.view.Protections.Restriction;
 import io.javalin.http.Context;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -67,7 +63,6 @@ public final class ConfigProtectionResource implements Resource {
             request.changes() ? List.of() : List.of(new Need.Somewhere(Verb.READ, AccessKind.CONFIG)));
 
     private static final List<String> PARAMETERS = List.of("profiles", "prefix", "timeout");
-    private static final Duration FIRST_STAGE_MIN_DEFAULT = Duration.ofMinutes(1);
     private static final int BODY_BYTES_MAX = 64 << 10;
 
     private final ConfigService service;
@@ -94,13 +89,14 @@ public final class ConfigProtectionResource implements Resource {
         Params params = request.params(List.of("profiles", "prefix", "timeout", ChangeRequests.ALLOW));
         ProtectedScope.Selection selection = selection(params);
         Bytes content = request.body(BODY_BYTES_MAX);
-        ProtectionPolicy policy = JsonObject.read(request, content, ConfigProtectionResource::policy);
+        RequestedPolicy requested = JsonObject.read(request, content, ConfigProtectionResource::policy);
+        ProtectionPolicy policy = ChangeProblems.orRefuse(request, requested.complete());
         return submit(request, params, new ProtectionCommand.Protect(selection, policy), content);
     }
 
     private static Answer changeFreeze(ApiRequest request, List<String> parameters, Supplier<Answer> change) {
         try {
-            requireMayFreeze(request.caller());
+            request.caller().require(ProtectionAccess.toFreezeSomething(request.caller()::may));
             return change.get();
         } catch (Problem problem) {
             throw problem.type() == ProblemType.FORBIDDEN
@@ -118,23 +114,13 @@ public final class ConfigProtectionResource implements Resource {
             return refusal;
         }
         String narrowest = scopes.stream()
-                .map(scope -> new Permission(
-                        Verb.WRITE,
-                        AccessKind.INCIDENT,
-                        scope.enclosingRange(),
-                        scope.isProfile() ? Optional.of(scope.name()) : Optional.empty()))
+                .map(ProtectionAccess::toFreeze)
                 .map(permission -> "\"" + permission + "\"")
                 .collect(Collectors.joining(" and "));
         return refusal.withDetail("User " + request.caller().user() + " may not freeze or unfreeze " + phrase(scopes)
                 + ". The request needs the permission " + narrowest + ", or the broader \""
                 + new Permission(
                         Verb.MANAGE, AccessKind.CONFIG, scopes.getFirst().enclosingRange()) + "\".");
-    }
-
-    private static void requireMayFreeze(Caller caller) {
-        Need incident = new Need.Somewhere(Verb.WRITE, AccessKind.INCIDENT);
-        Need manage = new Need.Somewhere(Verb.MANAGE, AccessKind.CONFIG);
-        caller.require(!caller.may(manage) && caller.may(incident) ? incident : manage);
     }
 
     private Answer unfreeze(Context ctx) {
@@ -221,31 +207,15 @@ public final class ConfigProtectionResource implements Resource {
         return names.stream().map(ProtectedScope::profile).toList();
     }
 
-    private static ProtectionPolicy policy(JsonObject body) {
+    private static RequestedPolicy policy(JsonObject body) {
         body.only(List.of("approvals", "approvers", "except", "staged", "min_duration", "stages"));
-        long approvals =
-                body.number("approvals", 0, Limits.APPROVALS_REQUIRED_MAX).orElse(1L);
-        List<String> roles = names(body, "approvers", Bounds::isName, LayerNames.RULE);
-        List<String> users = names(body, "except", UserName::isValid, UserName.RULE);
-        boolean staged = body.flag("staged");
-        if (approvals == 0 && !(staged && roles.isEmpty() && users.isEmpty())) {
-            throw Problem.field(
-                    "/approvals",
-                    "approvals can be 0 only if \"staged\" is true and neither \"approvers\" nor \"except\" is set.");
-        }
-        if (!staged && body.has("min_duration")) {
-            throw Problem.field("/min_duration", "min_duration can be set only if \"staged\" is true.");
-        }
-        Duration firstStageMin = body.duration("min_duration", Limits.STAGE_MIN, Limits.STAGE_MAX)
-                .orElse(staged ? FIRST_STAGE_MIN_DEFAULT : Duration.ZERO);
-        List<RolloutPlan.Stage> stages = RolloutBody.stages(body);
-        var policy = new ProtectionPolicy((int) approvals, roles, users, firstStageMin, stages);
-        if (!stages.isEmpty() && !(staged && policy.accepts(Staging.planOf(stages)))) {
-            throw Problem.field(
-                    "/stages",
-                    "Default stages need \"staged\", and a first stage that reaches only some clients and lasts at least min_duration.");
-        }
-        return policy;
+        return new RequestedPolicy(
+                body.number("approvals", 0, Limits.APPROVALS_REQUIRED_MAX).map(Long::intValue),
+                names(body, "approvers", Bounds::isName, LayerNames.RULE),
+                names(body, "except", UserName::isValid, UserName.RULE),
+                body.flag("staged"),
+                body.duration("min_duration", Limits.STAGE_MIN, Limits.STAGE_MAX),
+                RolloutBody.stages(body));
     }
 
     private static List<String> names(JsonObject body, String field, Predicate<String> isValid, String rule) {
@@ -262,9 +232,7 @@ public final class ConfigProtectionResource implements Resource {
             JsonWriter json = new JsonWriter(512);
             json.object().name("revision").number(read.revision()).name("items").array();
             for (Restriction restriction : restrictions.apply(read.view(), read.revision())) {
-                KeyRange range = restriction.scope().enclosingRange();
-                // A restriction that spans all applications concerns every reader, and reveals no application's name.
-                if (range.start().size() == 0 || request.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, range))) {
+                if (ProtectionAccess.isVisible(restriction.scope(), request.caller()::may)) {
                     write(json, restriction);
                 }
             }

@@ -4,9 +4,9 @@ import dev.parley.coordination.config.change.Agreed;
 import dev.parley.coordination.config.change.ChangeContext;
 import dev.parley.coordination.config.change.Release;
 import dev.parley.coordination.config.change.Submitted;
-import dev.parley.coordination.config.review.ReviewAccess;
 import dev.parley.coordination.config.review.ReviewRequest;
 import dev.parley.coordination.config.review.ReviewSubmissions;
+import dev.parley.coordination.config.review.VisibleReviews;
 import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.WriteHeaders;
@@ -41,7 +41,6 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.ConfigProposal;
-import dev.parley.store.view.Reviews;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
@@ -202,19 +201,10 @@ public final class ConfigReviewResource implements Resource {
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("revision").number(read.revision()).name("items").array();
-            var outdated = service.outdatedReviews(ChangeRequests.readOnly(request), read);
-            ReviewAccess access = ReviewJson.access(request.caller());
-            Reviews.all(read.view(), read.revision()).reversed().stream()
-                    .filter(review -> !onlyApprovable || review.awaitsDecision(read.view()))
-                    .map(review -> new ReviewCheck(read.view(), read.revision(), review))
-                    .filter(access::isVisible)
-                    .filter(check -> !onlyApprovable || access.canAdvance(read, check))
-                    .filter(check ->
-                            !onlyApprovable || service.missingKey(check).isEmpty())
-                    .map(check -> new ReviewJson(
-                            request.caller(), read, check, outdated.apply(check), service.missingKey(check)))
+            VisibleReviews reviews = service.visibleReviews(ChangeRequests.readOnly(request), read);
+            (onlyApprovable ? reviews.approvable() : reviews.all())
+                    .map(review -> new ReviewJson(request.caller(), review))
                     .filter(review -> states.contains(review.state()))
-                    .filter(review -> !onlyApprovable || review.state().equals("open"))
                     .forEach(review -> review.writeSummary(json));
             request.caller().markFiltered(json.endArray(), AccessKind.CONFIG);
             return read.mark(Answer.json(200, json.end()));
@@ -232,13 +222,7 @@ public final class ConfigReviewResource implements Resource {
 
     private JsonWriter details(ApiRequest request, OpenRead read, long id) {
         ReviewCheck check = ReviewJson.find(request.caller(), read, id);
-        return new ReviewJson(
-                        request.caller(),
-                        read,
-                        check,
-                        service.outdatedReviews(ChangeRequests.readOnly(request), read)
-                                .apply(check),
-                        service.missingKey(check))
-                .details();
+        VisibleReviews reviews = service.visibleReviews(ChangeRequests.readOnly(request), read);
+        return new ReviewJson(request.caller(), reviews.standingOf(check)).details();
     }
 }

@@ -3,7 +3,9 @@ package dev.parley.http.api.review;
 import com.google.common.collect.Iterables;
 import dev.parley.coordination.config.change.TargetList;
 import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.coordination.config.review.ReviewAccess;
+import dev.parley.coordination.config.review.ReviewStanding;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
@@ -29,36 +31,31 @@ import dev.parley.store.view.Review;
 import dev.parley.store.view.Reviews;
 import dev.parley.store.view.Rollouts;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Writes a review as one caller may see it. */
-public final class ReviewJson {
-    static final List<String> STATES = List.of("open", "outdated", "submitted", "applied", "rejected");
+final class ReviewJson {
+    static final List<String> STATES =
+            Stream.of(ReviewStanding.State.values()).map(ReviewJson::text).toList();
 
     private static final int PATHS_IN_LIST_MAX = 20;
 
     private final Caller caller;
-    private final OpenRead read;
+    private final StateSnapshot read;
     private final Review review;
     private final ReviewCheck check;
-    private final Optional<Outcome.ReviewOutdated> outdated;
-    private final Optional<String> missingKey;
+    private final ReviewStanding standing;
 
-    ReviewJson(
-            Caller caller,
-            OpenRead read,
-            ReviewCheck check,
-            Optional<Outcome.ReviewOutdated> outdated,
-            Optional<String> missingKey) {
-        this.missingKey = missingKey;
+    ReviewJson(Caller caller, ReviewStanding standing) {
         this.caller = caller;
-        this.read = read;
+        this.read = standing.read();
+        this.check = standing.check();
         this.review = check.review();
-        this.check = check;
-        this.outdated = outdated;
+        this.standing = standing;
     }
 
-    public static ReviewAccess access(Caller caller) {
+    private static ReviewAccess access(Caller caller) {
         return new ReviewAccess(caller.user(), caller::may);
     }
 
@@ -70,12 +67,11 @@ public final class ReviewJson {
     }
 
     String state() {
-        return switch (review.status()) {
-            case Review.Status.Applied applied -> "applied";
-            case Review.Status.Rejected rejected -> "rejected";
-            case Review.Status.Open open when review.isSubmitted(read.view()) -> "submitted";
-            case Review.Status.Open open -> outdated.isPresent() ? "outdated" : "open";
-        };
+        return text(standing.state());
+    }
+
+    private static String text(ReviewStanding.State state) {
+        return state.name().toLowerCase(Locale.ROOT);
     }
 
     void writeSummary(JsonWriter json) {
@@ -116,9 +112,10 @@ public final class ReviewJson {
         });
         switch (review.status()) {
             case Review.Status.Open open ->
-                outdated.map(why -> Outcomes.problem(why, read.revision(), Outcomes.Asked.NOTHING))
+                standing.outdated()
+                        .map(why -> Outcomes.problem(why, read.revision(), Outcomes.Asked.NOTHING))
                         .map(Problem::detail)
-                        .or(() -> missingKey)
+                        .or(standing::missingKey)
                         .ifPresent(reason -> json.name("reason").text(reason));
             case Review.Status.Applied(long revision) -> {
                 json.name("revision").number(revision);
@@ -134,18 +131,11 @@ public final class ReviewJson {
     }
 
     private void writeApprovals(JsonWriter json) {
-        boolean awaitsDecision = review.awaitsDecision(read.view());
-        List<String> approvers = awaitsDecision ? check.approvers() : review.approvers();
-        int missing = awaitsDecision ? check.missingApprovals(approvers) : 0;
-        ConfigJson.texts(json, "approved_by", approvers);
-        json.name("approvals_missing").number(missing);
-        ConfigJson.texts(json, "approver_roles", awaitsDecision ? check.awaitedRoles() : List.of());
-        boolean wouldCount = missing == 0 || !approvers.contains(caller.user());
-        json.name("may_approve")
-                .bool(wouldCount
-                        && outdated.isEmpty()
-                        && missingKey.isEmpty()
-                        && check.approvalRefusal(caller.user()).isEmpty());
+        ReviewStanding.Approvals approvals = standing.approvals();
+        ConfigJson.texts(json, "approved_by", approvals.users());
+        json.name("approvals_missing").number(approvals.missing());
+        ConfigJson.texts(json, "approver_roles", approvals.awaitedRoles());
+        json.name("may_approve").bool(standing.mayApprove(caller.user(), approvals));
     }
 
     private void writeChanges(JsonWriter json) {

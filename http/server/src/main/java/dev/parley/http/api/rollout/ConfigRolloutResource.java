@@ -6,8 +6,8 @@ import dev.parley.coordination.config.change.ChangeContext;
 import dev.parley.coordination.config.change.Release;
 import dev.parley.coordination.config.change.ReleaseTerms;
 import dev.parley.coordination.config.change.Released;
-import dev.parley.coordination.config.change.TargetList;
 import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.rollout.RolloutAccess;
 import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
@@ -23,7 +23,6 @@ import dev.parley.http.api.config.ReleaseBody;
 import dev.parley.http.api.instance.TargetJson;
 import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.read.ReadLevel;
-import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
@@ -45,7 +44,6 @@ import dev.parley.store.command.RolloutCommand.Wish;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.replica.Replica.Result;
-import dev.parley.store.rollout.Census;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Said;
@@ -174,8 +172,7 @@ public final class ConfigRolloutResource implements Resource {
                     case PAUSE, ABORT -> List.of("comment", "timeout");
                 });
         RolloutCommand steer = params.has(UNTRIED)
-                ? new RolloutCommand.AcceptUntried(
-                        parseId(id), untried(request, id, params), ConfigResource.comment(params))
+                ? acceptUntried(request, parseId(id), params)
                 : new SteerRollout(parseId(id), wish, ConfigResource.comment(params));
         request.trail().quote(ConfigResource.comment(params));
         ChangeContext context =
@@ -206,7 +203,7 @@ public final class ConfigRolloutResource implements Resource {
         }
     }
 
-    private static List<String> untried(ApiRequest request, String id, Params params) {
+    private RolloutCommand acceptUntried(ApiRequest request, long id, Params params) {
         List<String> names = Splitter.on(' ')
                 .omitEmptyStrings()
                 .splitToList(params.text(UNTRIED).orElse(""));
@@ -214,16 +211,9 @@ public final class ConfigRolloutResource implements Resource {
             throw Problem.parameter(
                     UNTRIED, "untried must list 1 to " + Limits.LABELS_MAX + " targets, separated by spaces.");
         }
-        try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), params.timeout()).open(request.replica())) {
-            Census census = Rollouts.census(
-                            read.view(), find(request.caller(), read, id).id())
-                    .orElseThrow(() ->
-                            Problem.parameter(UNTRIED, "The roll-out began before the upgrade, and has no targets."));
-            TargetList.unknownAmong(request.caller()::may, census, names).ifPresent(why -> {
-                throw Problem.parameter(UNTRIED, why);
-            });
-        }
-        return names;
+        ChangeContext context = ChangeRequests.readOnly(request, params.timeout());
+        return ChangeProblems.orRefuse(
+                request, service.prepareAcceptance(context, id, names, ConfigResource.comment(params)));
     }
 
     // -- reading --------------------------------------------------------------------------------------------------
@@ -231,20 +221,19 @@ public final class ConfigRolloutResource implements Resource {
     /** What the caller has begun or steered. Without the right to read the paths, it is told how far it is, and no values. */
     private static JsonWriter changed(Caller caller, OpenRead read, String id, Params params) {
         Rollout rollout = find(read, id, found -> true);
-        if (RolloutAccess.mayRead(caller, rollout)) {
+        if (RolloutAccess.mayRead(caller::may, rollout)) {
             return details(caller, read, rollout, params);
         }
         JsonWriter json = new JsonWriter(1 << 10).object();
-        // A repeated request can find the roll-out stopped, with a client's reason that quotes values.
-        RolloutJson.summary(
-                json, read.view(), rollout.state() == Rollout.State.STOPPED ? rollout.withReason("") : rollout);
+        // A repeated request can find the roll-out stopped.
+        RolloutJson.summary(json, read.view(), RolloutAccess.withoutValues(rollout));
         writeTargets(json, caller, read, rollout);
         return json;
     }
 
     private static void summary(JsonWriter json, Caller caller, OpenRead read, Rollout rollout) {
         RolloutJson.summary(
-                json, read.view(), rollout.withReason(RolloutAccess.visibleReason(caller, read.view(), rollout)));
+                json, read.view(), rollout.withReason(RolloutAccess.visibleReason(caller::may, read.view(), rollout)));
     }
 
     private static void writeTargets(JsonWriter json, Caller caller, OpenRead read, Rollout rollout) {
@@ -255,7 +244,7 @@ public final class ConfigRolloutResource implements Resource {
 
     /** A refusal would tell of paths that the caller may not read. */
     private static Rollout find(Caller caller, OpenRead read, String id) {
-        return find(read, id, rollout -> RolloutAccess.mayRead(caller, rollout));
+        return find(read, id, rollout -> RolloutAccess.mayRead(caller::may, rollout));
     }
 
     private static Rollout find(OpenRead read, String id, Predicate<Rollout> isSeen) {
@@ -305,7 +294,7 @@ public final class ConfigRolloutResource implements Resource {
                             .text(
                                     visibleReasons.computeIfAbsent(
                                                     reader.ownLayers(),
-                                                    layers -> RolloutAccess.maySeeText(caller, rollout, layers))
+                                                    layers -> RolloutAccess.maySeeText(caller::may, rollout, layers))
                                             ? reader.reason()
                                             : RolloutAccess.withheldReason(rollout));
                 } else if (rollout.isUnderWay() && reader.needsRestart()) {
@@ -335,7 +324,7 @@ public final class ConfigRolloutResource implements Resource {
             JsonWriter json = new JsonWriter(1 << 10);
             json.object().name("revision").number(read.revision()).name("items").array();
             Rollouts.visit(read.view(), read.revision(), rollout -> {
-                if (RolloutAccess.mayRead(request.caller(), rollout)) {
+                if (RolloutAccess.mayRead(request.caller()::may, rollout)) {
                     json.object();
                     summary(json, request.caller(), read, rollout);
                     json.end();

@@ -1,5 +1,8 @@
 package dev.parley.http.api.rollout;
 
+import dev.parley.coordination.config.rollout.ReasonMask;
+import dev.parley.coordination.config.rollout.RolloutAccess;
+import dev.parley.coordination.config.rollout.TrialReport;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.api.caller.Caller;
@@ -9,14 +12,11 @@ import dev.parley.http.api.instance.SessionRead;
 import dev.parley.http.api.poll.WatchedRange;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.read.OwnLayers;
 import dev.parley.http.api.read.ReadLevel;
-import dev.parley.http.api.read.RolloutAccess;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.api.route.Resource;
 import dev.parley.http.api.route.Route;
 import dev.parley.http.api.route.RouteRights;
-import dev.parley.http.api.secret.ReasonMask;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
@@ -34,7 +34,6 @@ import dev.parley.store.command.Submission;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.rollout.ConfigClient;
 import dev.parley.store.rollout.TrialStatus;
-import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.Rollout;
 import dev.parley.store.view.Rollouts;
 import dev.parley.store.view.Rollouts.Said;
@@ -50,8 +49,6 @@ public final class ConfigTrialResource implements Resource {
     private static final List<String> GET_PARAMETERS = Stream.concat(
                     Stream.of("path", "prefix", ConfigClients.PARAMETER), ReadLevel.PARAMETERS.stream())
             .toList();
-
-    private record Report(long rollout, ConfigClient client, String session, TrialStatus status, String reason) {}
 
     private final ReasonMask mask;
 
@@ -78,12 +75,7 @@ public final class ConfigTrialResource implements Resource {
         Optional<ConfigClient> client = ConfigClients.client(request, params);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             JsonWriter json = new JsonWriter(64).object().name("rollouts").array();
-            if (client.isPresent()) {
-                Rollouts.passages(read.view(), range, read.revision()).stream()
-                        .filter(passage -> passage.since(read.view(), client.get(), read.revision())
-                                .isPresent())
-                        .forEach(passage -> json.number(passage.rollout()));
-            }
+            client.ifPresent(named -> TrialReport.reaching(read, range, named).forEach(json::number));
             return read.mark(Answer.json(200, json.endArray().end()));
         }
     }
@@ -93,7 +85,8 @@ public final class ConfigTrialResource implements Resource {
         Params params = request.params(List.of("timeout"));
         Duration timeout = params.timeout();
         Optional<ConfigClient> sender = ConfigClients.client(request, params);
-        Report report = JsonObject.read(request, request.body(JsonObject.BODY_BYTES_MAX), body -> parse(body, sender));
+        TrialReport report =
+                JsonObject.read(request, request.body(JsonObject.BODY_BYTES_MAX), body -> parse(request, body, sender));
         // The read is linearizable, or a node that is cut off would swallow the reports that the others wait for.
         ReadLevel level = new ReadLevel(false, 0, Optional.empty(), timeout);
         ReportTrial command;
@@ -112,12 +105,12 @@ public final class ConfigTrialResource implements Resource {
         }
     }
 
-    private static Report parse(JsonObject body, Optional<ConfigClient> sender) {
+    private static TrialReport parse(ApiRequest request, JsonObject body, Optional<ConfigClient> sender) {
         body.only(FIELDS);
         Optional<Long> rollout = body.isText("rollout")
                 ? Numbers.parse(body.requiredText("rollout"))
                 : body.number("rollout", 0, Numbers.MAX);
-        return new Report(
+        return new TrialReport(
                 rollout.orElseThrow(() -> Problem.field("/rollout", "rollout must be the id of a roll-out.")),
                 body.text("client")
                         .map(text -> ConfigClients.client(text, why -> Problem.field("/client", "client" + why)))
@@ -126,7 +119,8 @@ public final class ConfigTrialResource implements Resource {
                 SessionRead.requireSession(
                         body.requiredText("session"), why -> Problem.field("/session", "session" + why)),
                 status(body.requiredText("status")),
-                ConfigAckResource.reason(body));
+                ConfigAckResource.reason(body),
+                PollHeaders.endsOrderly(request));
     }
 
     private static TrialStatus status(String name) {
@@ -139,49 +133,28 @@ public final class ConfigTrialResource implements Resource {
         };
     }
 
-    /** A roll-out can span applications, so the permission for one of its paths is enough. A refusal would reveal the paths. */
+    /** A refusal would reveal the paths. */
     private static Rollout find(Caller caller, OpenRead read, long id) {
         return Rollouts.find(read.view(), id)
-                .filter(rollout -> rollout.paths().stream()
-                        .anyMatch(path -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, path))))
+                .filter(rollout -> RolloutAccess.mayReport(caller::may, rollout))
                 .orElseThrow(() -> read.mark(
                         Outcomes.problem(new Outcome.RolloutUnknown(id), read.revision(), Outcomes.Asked.NOTHING)));
     }
 
-    private ReportTrial command(ApiRequest request, OpenRead read, Rollout rollout, Report report) {
-        String name = report.client().name();
-        long since = rollout.passage()
-                .since(read.view(), report.client(), read.revision())
+    private ReportTrial command(ApiRequest request, OpenRead read, Rollout rollout, TrialReport report) {
+        return report.command(read, rollout, mask, request.caller()::may)
                 .orElseThrow(() -> read.mark(Problem.of(
                         ProblemType.NOT_IN_TRIAL,
-                        "No stage of the roll-out has reached the instance " + name
+                        "No stage of the roll-out has reached the instance "
+                                + report.client().name()
                                 + ". Send the same labels as when reading the configuration.")));
-        List<String> layers = rollout.paths().stream()
-                .flatMap(path -> ReasonMask.layersAround(path.toString()).stream())
-                .distinct()
-                .toList();
-        List<String> own =
-                report.status() == TrialStatus.REJECTED && !report.reason().isEmpty()
-                        ? OwnLayers.presumed(
-                                request.caller(), read, rollout.paths().stream().map(KeyRange::single))
-                        : List.of();
-        return new ReportTrial(
-                rollout.id(),
-                since,
-                name,
-                report.session(),
-                report.status(),
-                mask.apply(report.reason(), request.caller(), read, ReasonMask.withOwn(layers, own), List.of(since)),
-                ClusterClock.ageMillis(read.view()),
-                report.status() == TrialStatus.LEFT && PollHeaders.endsOrderly(request),
-                own);
     }
 
-    private static Answer response(Caller caller, OpenRead read, Rollout rollout, Report report) {
+    private static Answer response(Caller caller, OpenRead read, Rollout rollout, TrialReport report) {
         Optional<String> rejection = Rollouts.reader(
                         read.view(), rollout.id(), report.client().name())
                 .filter(reader -> reader.said() == Said.REJECTED)
-                .map(reader -> RolloutAccess.visibleReason(caller, rollout, reader));
+                .map(reader -> RolloutAccess.visibleReason(caller::may, rollout, reader));
         JsonWriter json = new JsonWriter(128).object();
         json.name("state").text(ConfigJson.state(rollout.state()));
         json.name("rejected").bool(rejection.isPresent());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.parley.coordination.config.layer.ConfigLayer;
+import dev.parley.coordination.config.read.LayerHashes;
 import dev.parley.http.api.settings.HttpConfig;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
@@ -117,7 +118,7 @@ class ConfigAppResourceTest {
     void theTagOfAReleaseThatMergedByOtherRulesIsNotConfirmed() {
         set("orders/prod/http_proxy", "1");
         String released =
-                DigestReads.digest(List.of(new ConfigLayer("orders/prod/", Map.of("http_proxy", Bytes.utf8("1")))));
+                LayerHashes.digest(List.of(new ConfigLayer("orders/prod/", Map.of("http_proxy", Bytes.utf8("1")))));
         assertEquals(
                 200,
                 server.get(PROD + "&as=env", "If-None-Match: \"" + released + "\"")

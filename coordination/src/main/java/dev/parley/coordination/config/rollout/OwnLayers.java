@@ -1,16 +1,16 @@
-package dev.parley.http.api.read;
+package dev.parley.coordination.config.rollout;
 
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.StoredLayers;
-import dev.parley.http.api.caller.Caller;
-import dev.parley.store.access.AccessKind;
+import dev.parley.coordination.config.read.LayerAccess;
+import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +24,12 @@ public final class OwnLayers {
 
     private OwnLayers() {}
 
-    /** @param layers the prefixes of all layers that an instance reads */
-    public static List<String> among(Caller reporter, OpenRead read, List<String> layers) {
-        List<String> own = own(reporter, layers);
+    /**
+     * @param may tests the reporter's permissions
+     * @param layers the prefixes of all layers that an instance reads
+     */
+    public static List<String> among(Predicate<Need> may, StateSnapshot read, List<String> layers) {
+        List<String> own = own(may, layers);
         // Reading an empty layer needs no permission, so the members of a team may have none for it.
         List<String> filled =
                 own.stream().filter(layer -> hasValues(read, layer)).toList();
@@ -38,32 +41,32 @@ public final class OwnLayers {
      *
      * @param reported the paths that the report is about
      */
-    public static List<String> presumed(Caller reporter, OpenRead read, Stream<KeyRange> reported) {
+    public static List<String> presumed(Predicate<Need> may, StateSnapshot read, Stream<KeyRange> reported) {
         if (reported.noneMatch(SHARED::overlaps)) {
             return List.of();
         }
-        if (mayRead(reporter, EVERYTHING)) {
+        if (mayRead(may, EVERYTHING)) {
             return EVERYTHING;
         }
         return StoredLayers.list(KeyRange.ALL, (part, visitor) -> read.scan(Keyspace.CONFIG, part, false, visitor))
-                .map(layers -> own(reporter, layers))
+                .map(layers -> own(may, layers))
                 // A reporter with permissions for single paths has no whole layer, but values of its own all the same.
                 .filter(own -> !own.isEmpty())
                 .map(OwnLayers::bounded)
                 .orElse(EVERYTHING);
     }
 
-    public static boolean mayRead(Caller caller, List<String> layers) {
-        return layers.stream().allMatch(layer -> caller.may(Need.of(Verb.READ, AccessKind.CONFIG, range(layer))));
+    public static boolean mayRead(Predicate<Need> may, List<String> layers) {
+        return layers.stream().allMatch(layer -> may.test(LayerAccess.toRead(layer)));
     }
 
-    private static List<String> own(Caller reporter, List<String> layers) {
+    private static List<String> own(Predicate<Need> may, List<String> layers) {
         return layers.stream()
-                .filter(layer -> !SHARED.overlaps(range(layer)) && mayRead(reporter, List.of(layer)))
+                .filter(layer -> !SHARED.overlaps(range(layer)) && mayRead(may, List.of(layer)))
                 .toList();
     }
 
-    private static boolean hasValues(OpenRead read, String layer) {
+    private static boolean hasValues(StateSnapshot read, String layer) {
         boolean[] found = {false};
         for (Keyspace keyspace : List.of(Keyspace.CONFIG, Keyspace.CONFIG_TRAIL)) {
             read.scan(keyspace, range(layer), false, (path, stored) -> {

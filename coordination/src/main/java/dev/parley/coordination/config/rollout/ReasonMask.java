@@ -1,12 +1,11 @@
-package dev.parley.http.api.secret;
+package dev.parley.coordination.config.rollout;
 
 import com.google.common.base.Ascii;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.coordination.secret.SealedText;
 import dev.parley.coordination.secret.SealingKeys;
-import dev.parley.http.api.caller.Caller;
-import dev.parley.http.api.read.OpenRead;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -25,6 +24,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.core.io.JsonStringEncoder;
 
@@ -50,8 +50,8 @@ public record ReasonMask(SealingKeys keys) {
 
     /** @param revisions at which the client got its values. A roll-out that another canary has stopped is no longer in the newest state */
     public String apply(
-            String reason, Caller caller, OpenRead read, Collection<String> prefixes, List<Long> revisions) {
-        if (reason.isEmpty() || keys.ids().isEmpty() || !caller.may(new Need.Somewhere(Verb.READ, AccessKind.SECRET))) {
+            String reason, Predicate<Need> may, StateSnapshot read, Collection<String> prefixes, List<Long> revisions) {
+        if (reason.isEmpty() || keys.ids().isEmpty() || !may.test(new Need.Somewhere(Verb.READ, AccessKind.SECRET))) {
             return reason;
         }
         var text = new MaskedText(reason);
@@ -60,13 +60,13 @@ public record ReasonMask(SealingKeys keys) {
                 .map(revision -> Math.min(Math.max(revision, oldest), read.revision()))
                 .distinct()
                 .forEach(revision -> prefixes.forEach(
-                        prefix -> hideSecrets(text, caller, read, KeyRange.prefix(Bytes.utf8(prefix)), revision)));
+                        prefix -> hideSecrets(text, may, read, KeyRange.prefix(Bytes.utf8(prefix)), revision)));
         return text.toString();
     }
 
-    private void hideSecrets(MaskedText text, Caller caller, OpenRead read, KeyRange range, long revision) {
+    private void hideSecrets(MaskedText text, Predicate<Need> may, StateSnapshot read, KeyRange range, long revision) {
         read.view().scan(Keyspace.CONFIG, range, revision, false, (path, stored) -> {
-            hideSecrets(text, caller, path, ConfigEntry.of(stored).json());
+            hideSecrets(text, may, path, ConfigEntry.of(stored).json());
             return true;
         });
         read.view().scan(Keyspace.CONFIG_TRAIL, range, revision, false, (path, trail) -> {
@@ -74,15 +74,15 @@ public record ReasonMask(SealingKeys keys) {
                     .running()
                     .flatMap(PathTrail.Running::entry)
                     .ifPresent(entry -> hideSecrets(
-                            text, caller, path, ConfigEntry.decode(entry).json()));
+                            text, may, path, ConfigEntry.decode(entry).json()));
             return true;
         });
     }
 
-    private void hideSecrets(MaskedText text, Caller caller, Key path, Bytes json) {
+    private void hideSecrets(MaskedText text, Predicate<Need> may, Key path, Bytes json) {
         LayerPath.split(path)
                 .map(LayerPath::layer)
-                .filter(layer -> SealedText.needsOpening(json) && caller.may(HistoryRedactor.toOpen(layer)))
+                .filter(layer -> SealedText.needsOpening(json) && may.test(HistoryRedactor.toOpen(layer)))
                 .ifPresent(layer -> keys.secretsIn(layer, json).forEach(secret -> {
                     text.hide(secret.strip());
                     text.hide(URLEncoder.encode(secret, StandardCharsets.UTF_8));

@@ -1,11 +1,9 @@
-package dev.parley.http.api.config;
+package dev.parley.coordination.config.layer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.coordination.config.layer.ProgramForm;
-import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.store.data.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,14 +1,8 @@
-package dev.parley.http.api.config;
+package dev.parley.coordination.config.layer;
 
 import com.google.common.collect.Maps;
-import dev.parley.coordination.config.layer.ConfigTree;
-import dev.parley.coordination.config.layer.KeyOrder;
-import dev.parley.coordination.config.layer.LineForms;
-import dev.parley.coordination.config.layer.ProgramForm;
-import dev.parley.coordination.config.layer.PropertyNames;
-import dev.parley.coordination.config.layer.Scalar;
-import dev.parley.http.message.JsonReader;
-import dev.parley.http.message.JsonWriter;
+import dev.parley.coordination.json.JsonMembers;
+import dev.parley.coordination.json.StrictJson;
 import dev.parley.store.data.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -20,11 +14,11 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Renders the entries of a prefix. Unlike the forms of merged layers, the JSON and YAML forms here keep every entry as it is stored. */
-final class ConfigForms {
+public final class ConfigForms {
     private ConfigForms() {}
 
     /** Renders entries under their full paths. In {@code properties} and {@code env}, a list or an object is one JSON text. */
-    static byte[] absolute(ProgramForm form, Map<String, Bytes> unsorted) {
+    public static byte[] absolute(ProgramForm form, Map<String, Bytes> unsorted) {
         Map<String, Bytes> entries = new TreeMap<>(unsorted);
         Function<String, List<String>> keys = path -> List.of(path.split("/", -1));
         return switch (form) {
@@ -38,7 +32,7 @@ final class ConfigForms {
     }
 
     /** Renders entries under their paths relative to the prefix, with the escapes of keys resolved where the form nests them. */
-    static byte[] relative(ProgramForm form, Map<String, Bytes> entries, KeyOrder order) {
+    public static byte[] relative(ProgramForm form, Map<String, Bytes> entries, KeyOrder order) {
         return switch (form) {
             case FLAT ->
                 flat(
@@ -54,14 +48,12 @@ final class ConfigForms {
     }
 
     /** Renders {@code properties} or {@code env} with exactly one line for each value, so that the export can be applied again. */
-    static byte[] relativeLines(ProgramForm form, List<Scalar> scalars) {
+    public static byte[] relativeLines(ProgramForm form, List<Scalar> scalars) {
         return utf8(form == ProgramForm.ENV ? LineForms.env(scalars) : LineForms.properties(scalars));
     }
 
     private static byte[] flat(Map<String, Bytes> entries) {
-        JsonWriter json = new JsonWriter(1 << 10).object();
-        entries.forEach((path, value) -> json.member(path).value(value));
-        return json.end().toBytes();
+        return JsonMembers.render(json -> entries.forEach(json::value));
     }
 
     private static ConfigTree tree(Map<String, Bytes> entries, Function<String, List<String>> keys, KeyOrder order) {
@@ -73,7 +65,7 @@ final class ConfigForms {
     private static List<Scalar> scalars(Map<String, Bytes> entries, UnaryOperator<String> naming) {
         return entries.entrySet().stream()
                 .map(entry ->
-                        new Scalar(naming.apply(entry.getKey()), JsonReader.stored(entry.getValue()), entry.getKey()))
+                        new Scalar(naming.apply(entry.getKey()), StrictJson.stored(entry.getValue()), entry.getKey()))
                 .toList();
     }
 

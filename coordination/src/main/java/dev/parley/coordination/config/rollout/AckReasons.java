@@ -1,6 +1,5 @@
-package dev.parley.http.api.read;
+package dev.parley.coordination.config.rollout;
 
-import dev.parley.http.api.caller.Caller;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Rights;
@@ -17,36 +16,36 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Decides which reasons of clients' reports a caller sees, by the rule of {@link OwnLayers}. An instance serves one request. */
 public final class AckReasons {
     private record Reported(ConfigScope scope, long revision) {}
 
-    private final Caller caller;
+    private final Predicate<Need> may;
     private final StateView view;
     private final Supplier<Rights> rights;
 
     /** A fleet rejects the same change many times. */
     private final Map<Reported, Boolean> writesChange = new HashMap<>();
 
-    public AckReasons(Caller caller, StateView view) {
-        this.caller = caller;
+    public AckReasons(String user, Predicate<Need> may, StateView view) {
+        this.may = may;
         this.view = view;
-        this.rights = new Lazy<>(
-                () -> Access.rights(view, caller.user(), view.position().revision()));
+        this.rights = new Lazy<>(() -> Access.rights(view, user, view.position().revision()));
     }
 
     /** @param ack one that the caller may see */
     public boolean isVisible(ConfigAck ack) {
-        return OwnLayers.mayRead(caller, ack.ownLayers())
+        return OwnLayers.mayRead(may, ack.ownLayers())
                 || writesChange.computeIfAbsent(new Reported(ack.scope(), ack.revision()), this::mayWriteChange);
     }
 
     /** A report does not name the change that it rejects, so that is taken to be the last one in its scope before its revision. */
     private boolean mayWriteChange(Reported reported) {
         KeyRange scope = reported.scope().range();
-        if (caller.may(Need.of(Verb.WRITE, AccessKind.CONFIG, scope))) {
+        if (may.test(Need.of(Verb.WRITE, AccessKind.CONFIG, scope))) {
             return true;
         }
         List<Key> changed = new ArrayList<>();
@@ -56,7 +55,7 @@ public final class AckReasons {
                 return false;
             });
         }
-        return !changed.isEmpty() && RolloutAccess.mayWrite(caller, changed);
+        return !changed.isEmpty() && RolloutAccess.mayWrite(may, changed);
     }
 
     /** Spares the teams that only read a shared layer the search in its history. */
