@@ -683,6 +683,8 @@ final class ConsoleBrowserTest {
     void aHookIsLimitedToAProfileAndShowsItsFailure() {
         try (TestServer server = TestServer.start()) {
             server.node().useNewestFormat();
+            server.put("/v1/config/orders/prod/pool", "1");
+            server.put("/v1/config/orders/eu/pool", "1");
             page.navigate("http://127.0.0.1:" + server.port() + "/console/messages?view=hooks");
             button("New hook").click();
             dialog().getByLabel(Pattern.compile("^Name")).fill("chat");
