@@ -1,5 +1,6 @@
 package dev.parley.coordination.config.edit;
 
+import com.google.common.base.Suppliers;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.coordination.config.layer.Property;
@@ -7,6 +8,7 @@ import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.LayerPath;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +17,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +28,8 @@ import java.util.stream.Stream;
  * compares them, because a change names a setting in any of its spellings.
  */
 final class DroppedValues {
+    private static final Pattern NUMBERED_KEY = Pattern.compile("\\.([0-9]{1,2})(?=[.\\[]|$)");
+
     private final ChangeSource source;
     private final Slips slips;
     private final Findings fromTrees = new Findings();
@@ -57,8 +64,38 @@ final class DroppedValues {
             checkGaps(former, present, layers);
         }
         if (source == ChangeSource.ENTRIES) {
-            checkTree(before, after, relaxed(Stream.concat(entries.stream(), written.stream())));
+            List<String> mistaken = checkNumberedKeys(after, layers);
+            checkTree(
+                    before, after, relaxed(Stream.of(entries, written, mistaken).flatMap(List::stream)));
         }
+    }
+
+    /** Refuses a new entry such as {@code hosts/1} or {@code hosts.1} beside the list {@code hosts}, and returns the names of such lists. */
+    private List<String> checkNumberedKeys(MergedConfig after, List<ChangedLayer> layers) {
+        Supplier<ListIndexes> lists =
+                Suppliers.memoize(() -> new ListIndexes(after.scalars().stream().map(Scalar::name)));
+        List<String> mistaken = new ArrayList<>();
+        for (ChangedLayer layer : layers) {
+            for (Property value : layer.written()) {
+                String entry = value.source().entry();
+                String name = PropertyNames.of(entry);
+                Matcher key = NUMBERED_KEY.matcher(name);
+                if (!key.find() || layer.before().entries().containsKey(entry)) {
+                    continue;
+                }
+                String list = name.substring(0, key.start());
+                if (lists.get().isComplete(list)) {
+                    mistaken.add(list);
+                    slips.addElement(
+                            layer.prefix(),
+                            list,
+                            "The path " + layer.prefix() + entry + " names a key, not an element of the list " + list
+                                    + ".",
+                            "Name the element as " + list + "[" + key.group(1) + "], or set the whole list at");
+                }
+            }
+        }
+        return mistaken;
     }
 
     /**

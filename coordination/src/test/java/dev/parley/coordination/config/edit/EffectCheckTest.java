@@ -96,6 +96,9 @@ final class EffectCheckTest {
         ENTRIES | shop/_base/s=[{'u':1,'k':1},{'k':1}] | shop/prod/s[0].k=2; shop/prod/s[1].k=2 | LIST_ELEMENT | shop/_base/s,
         ENTRIES | shop/_base/h[0]=1; shop/_base/h[1]=1; shop/prod/h[0]=2 | shop/prod/h[3]=2 | LIST_ELEMENT | a gap
         ENTRIES | shop/_schema={'x-profiles':['prod,eu']}; shop/prod/h=[1,2] | shop/eu/h[1]=3 | LIST_ELEMENT | shop/prod/h,
+        ENTRIES | shop/_base/hosts=['A1','B1']      | shop/prod/hosts/1='X1'               | LIST_ELEMENT | as hosts[1],
+        ENTRIES | shop/prod/s=[{'url':'A1'}]        | shop/prod/s.0.url='X1'               | LIST_ELEMENT | as s[0],
+        ENTRIES | shop/_base/h[0]=1; shop/_base/h[1]=1 | shop/prod/h/0=2                   | LIST_ELEMENT | at shop/prod/h.
         ENTRIES | shop/prod/version='1.9'           | shop/prod/version=1.10               | SPELLED_TYPE | shop/prod/version is a number
         FILES   | shop/_base/version='1.9'          | shop/prod/version=1.10               | SPELLED_TYPE | shop/prod/version is a number
         ENTRIES | shop/prod/v=['1.8','1.9']         | shop/prod/v=['1.8',1.10]             | SPELLED_TYPE | shop/prod/v[1] is a number
@@ -146,6 +149,8 @@ final class EffectCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         ENTRIES | shop/_base/proxy='A1'    | shop/prod/proxy/host='X1' | DROPS_VALUES   | shop/_base/proxy in JSON
+        ENTRIES | shop/_base/hosts=['A1']  | shop/prod/hosts/eu='X1'   | DROPS_VALUES   | shop/_base/hosts in JSON
+        ENTRIES | shop/_base/shards='A1'   | shop/prod/shards/1='X1'   | DROPS_VALUES   | shop/_base/shards in JSON
         ENTRIES | shop/prod/db={'pool':20} | shop/prod/db.pool='20s'   | CHANGES_TYPE   | shop/prod/db.pool from a number to text
         ENTRIES | shop/prod/db={'pool':20} | shop/prod/db=20           | CHANGES_TYPE   | shop/prod/db from a section to a number
         ENTRIES | shop/prod/pool='20'      | shop/prod/pool=30         | CHANGES_TYPE   | from text to a number
@@ -184,6 +189,8 @@ final class EffectCheckTest {
         ENTRIES | shop/prod/h[0]=1; shop/prod/h[1]=2         | shop/prod/h[2]=3
         ENTRIES | shop/prod/h[0]=1; shop/prod/h[1]=2         | shop/prod/h[1]
         ENTRIES | shop/_base/h=[]                            | shop/prod/h[0]=1
+        ENTRIES | shop/_base/h=[1,2]; shop/prod/h.1=3        | shop/prod/h.1=4
+        ENTRIES | shop/_base/h=[1,2]                         | shop/prod/h={'1':4}
         ENTRIES | shop/_base/pages[404]='a'                  | shop/prod/pages[503]='b'
         ENTRIES | shop/prod/db={'pool':1,'host':'a'}         | shop/prod/db={'pool':2}
         ENTRIES | shop/_base/tls={'key':'a'}                 | shop/prod/tls=false
