@@ -149,8 +149,6 @@ public final class ReviewCommands {
         @Override
         public void run() {
             Optional<ChangePlan> plan = strict.isGiven() ? checkedPlan() : plan(this, id);
-            plan.flatMap(shown -> shown.effect().losses())
-                    .ifPresent(losses -> confirmation.refuseUnattended(terminal, losses));
             plan.filter(ChangePlan::isDestructive)
                     .ifPresent(shown -> confirmation.require(
                             terminal,

@@ -147,8 +147,8 @@ final class AppCommandsTest {
         var request = node.run("admin", "service delete shop --review");
         request.assertFails(ExitCode.OK, untried);
 
-        String approved = node.output(
-                "lead", "config review approve --yes " + request.output().strip());
+        String approved =
+                node.output("lead", "config review approve " + request.output().strip());
         admin("config rollout watch " + approved.replaceAll(".* ", ""));
         assertEquals("", admin("config list shop/"));
     }

@@ -121,8 +121,8 @@ final class ProtectionCommandsTest {
         node.output("admin", "config protect --env prod --staged");
         String id = node.output("dev", command + " --review --stage zone=a:1h");
         assertEquals("{\"pool\":20}", canaryValues());
-        String rollout = node.output("lead", "config review approve --yes " + id)
-                .replace("review " + id + " started roll-out ", "");
+        String rollout =
+                node.output("lead", "config review approve " + id).replace("review " + id + " started roll-out ", "");
         assertEquals(expected, canaryValues());
         assertContains(
                 "by dev  (approved by lead in review " + id + "; untried targets accepted by lead)",
@@ -148,7 +148,7 @@ final class ProtectionCommandsTest {
         CommandRun declined = node.runAtTerminal("lead", "config review approve " + id, "n\n");
         assertEquals(ExitCode.FAILED, declined.exitCode());
         assertContains("20 -> 5", declined.errors());
-        assertContains("deletes every entry of orders/prod/", notes("lead", "config review approve --yes " + id));
+        assertContains("deletes every entry of orders/prod/", notes("lead", "config review approve " + id));
         assertEquals("{\"pool\":5}", canaryValues());
     }
 

@@ -175,16 +175,23 @@ final class GoingBackCommandsTest {
         assertNotes("dev", apply, "deletes every entry of shop/live/");
     }
 
-    @Test
-    void aScriptConfirmsTheReviewOfALoss() {
-        admin("config set shop/live/pool 20");
-        String request = "config rollback shop/live/ 2 --review";
-        node.run("dev", request).assertFails(ExitCode.FAILED, "2 is a revision");
+    @ParameterizedTest
+    @CsvSource({
+        "config rollback shop/live/ 2, true",
+        "config undo REVISION, true",
+        "config delete --prefix shop/li, true",
+        "config delete --prefix shop/live/, false"
+    })
+    void aScriptConfirmsALossWhenItOpensTheReviewAndNotWhenItApproves(String command, boolean needsYes) {
+        String request = command.replace("REVISION", admin("config set shop/live/pool 20")) + " --review";
+        if (needsYes) {
+            node.run("dev", request).assertFails(ExitCode.FAILED, "add --yes");
+            assertEquals("", admin("config review list"));
+        }
 
-        String approval = "config review approve " + node.output("dev", request + " --yes");
-        node.run("lead", approval).assertFails(ExitCode.FAILED, "add --yes");
+        String id = node.output("dev", needsYes ? request + " --yes" : request);
         assertEquals("20", admin("config get shop/live/pool"));
-        node.output("lead", approval + " --yes");
+        node.output("lead", "config review approve " + id);
         assertEquals("", admin("config list shop/"));
     }
 
