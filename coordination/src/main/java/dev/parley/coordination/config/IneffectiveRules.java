@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the members of a schema that look like rules and check nothing. JSON Schema ignores unknown keywords and formats, and rules for
- * another type than the value's. Takes linear time, and tolerates a malformed schema.
+ * another type than the value's. Its older drafts also ignore the rules beside {@code $ref}. Takes linear time, and tolerates a malformed schema.
  */
 public final class IneffectiveRules {
     private static final int FINDINGS_MAX = 5;
@@ -87,6 +87,9 @@ public final class IneffectiveRules {
     private static final Map<String, String> FORMAT_SYNONYMS =
             Map.of("url", "uri", "host", "hostname", "guid", "uuid", "timestamp", "date-time");
 
+    private static final Set<String> DRAFTS_THAT_IGNORE_SIBLINGS =
+            Set.of(DialectId.DRAFT_4, DialectId.DRAFT_6, DialectId.DRAFT_7);
+
     private static final Dialect NEWEST = dialect(DialectId.DRAFT_2020_12);
 
     /** A subschema. Its pointer is built only for a finding, because long keys would make all pointers together very large. */
@@ -108,14 +111,18 @@ public final class IneffectiveRules {
 
     private final List<String> findings = new ArrayList<>();
 
-    private IneffectiveRules() {}
+    private final JsonNode root;
+
+    private IneffectiveRules(JsonNode root) {
+        this.root = root;
+    }
 
     /** The first few findings, as sentences that name what was probably meant. */
     public static List<String> in(JsonNode schema) {
-        var search = new IneffectiveRules();
+        var search = new IneffectiveRules(schema);
         Dialect draft = draftOf(schema, NEWEST);
         search.remaining.add(new Place(null, "", schema, draft));
-        search.followReferences(schema, schema, draft);
+        search.followReferences(schema, draft);
         while (!search.remaining.isEmpty() && search.findings.size() < FINDINGS_MAX) {
             search.visit(search.remaining.remove());
         }
@@ -139,7 +146,7 @@ public final class IneffectiveRules {
     }
 
     /** A definition is searched only if a reference can lead to it. */
-    private void followReferences(JsonNode root, JsonNode part, Dialect draft) {
+    private void followReferences(JsonNode part, Dialect draft) {
         String address = part.path("$ref").stringValue("");
         if (address.startsWith("#/")) {
             JsonNode target = root;
@@ -152,7 +159,7 @@ public final class IneffectiveRules {
             }
             remaining.add(new Place(null, address.substring(1), target, draft));
         }
-        part.forEach(child -> followReferences(root, child, draft));
+        part.forEach(child -> followReferences(child, draft));
     }
 
     private void visit(Place found) {
@@ -165,7 +172,9 @@ public final class IneffectiveRules {
         for (Map.Entry<String, JsonNode> member : schema.properties()) {
             if (findings.size() < FINDINGS_MAX) {
                 Place keyword = place.below(member.getKey(), member.getValue());
-                flaw(keyword, types).ifPresentOrElse(flaw -> report(keyword, flaw), () -> enter(keyword));
+                flaw(keyword, types)
+                        .or(() -> besideReference(keyword, schema))
+                        .ifPresentOrElse(flaw -> report(keyword, flaw), () -> enter(keyword));
             }
         }
     }
@@ -230,6 +239,34 @@ public final class IneffectiveRules {
                     : Optional.of(unknown(keyword, types));
         }
         return name.equals("format") ? flawOfFormat(argument.stringValue(""), types) : forOtherType(keyword, types);
+    }
+
+    /** Helm's charts repeat the type of a definition beside its reference, and their generators add empty rules. Neither loses a check. */
+    private Optional<String> besideReference(Place keyword, JsonNode schema) {
+        String name = keyword.key();
+        JsonNode argument = keyword.json();
+        if (!schema.path("$ref").isString()
+                || !DRAFTS_THAT_IGNORE_SIBLINGS.contains(keyword.draft().getId())
+                || name.equals("$ref")
+                || ANNOTATIONS.contains(name)
+                || WITH_ANY_CONTENT.contains(name)
+                || !keyword.draft().getKeywords().containsKey(name)) {
+            return Optional.empty();
+        }
+        String address = schema.path("$ref").stringValue("");
+        boolean isRepeated = (address.equals("#") || address.startsWith("#/"))
+                && root.at(address.substring(1)).path(name).equals(argument);
+        boolean asksNothing =
+                switch (name) {
+                    case "format" -> !FORMATS.contains(argument.stringValue(""));
+                    case "additionalProperties" -> argument.booleanValue(false);
+                    case "required", "properties", "items" -> argument.isContainer() && argument.isEmpty();
+                    default -> false;
+                };
+        return isRepeated || asksNothing
+                ? Optional.empty()
+                : Optional.of(
+                        "is ignored beside $ref in the draft " + keyword.draft().getId() + ". Move $ref into allOf.");
     }
 
     private static String outsideOfProperties() {

@@ -35,6 +35,9 @@ final class IneffectiveRulesTest {
             {'owner':'ann'}                                    | /owner                | begin its name with x-.
             {DRAFT_7,'prefixItems':[{}]}                       | /prefixItems          | Name a draft that has it in $schema.
             {DRAFT_4,'const':1}                                | /const                | Name a draft that has it in $schema.
+            {DRAFT_7,'$ref':'#/definitions/a','maximum':5,'definitions':{'a':{'maximum':9}}} | /maximum | Move $ref into allOf.
+            {DRAFT_4,'properties':{'a':{'$ref':'#','required':['b']}}} | /properties/a/required | Move $ref into allOf.
+            {DRAFT_7,'items':{'$ref':'#','additionalProperties':false}} | /items/additionalProperties | Move $ref into allOf.
             {'format':'emial'}                                 | /format               | did you mean email?
             {'format':'datetime'}                              | /format               | did you mean date-time?
             {'pool':{'type':'integer'}}                        | /pool                 | move it into properties.
@@ -70,6 +73,11 @@ final class IneffectiveRulesTest {
                 "{'type':['integer','string'],'maximum':1,'pattern':'a','format':'int-or-string'}",
                 "{'type':'object','items':{},'uniqueItems':false}",
                 "{'type':'integer','format':'int32'}",
+                "{'$ref':'#/$defs/a','maximum':5,'$defs':{'a':{}}}",
+                "{DRAFT_7,'allOf':[{'$ref':'#/definitions/a'}],'maximum':5,'definitions':{'a':{}}}",
+                "{DRAFT_7,'$ref':'#/definitions/a','type':'object','required':[],'definitions':{'a':{'type':'object'}}}",
+                "{DRAFT_7,'items':{'$ref':'#','title':'a','default':1,'x-a':1,'format':'int32','readOnly':true}}",
+                "{DRAFT_7,'properties':{'$ref':{},'maximum':{}}}",
                 "{'if':{'required':['a']},'then':{},'else':{},'dependencies':{'a':['b']},'unevaluatedProperties':false}",
                 "{DRAFT_7,'if':{},'then':{},'else':{},'items':[{}],'additionalItems':false,'$defs':{}}",
                 "{DRAFT_4,'id':'a','minimum':1,'exclusiveMinimum':true,'maximum':2,'exclusiveMaximum':true}"
