@@ -32,7 +32,7 @@ final class FileCheck {
      */
     FileDoubts of(List<FileDiff> diffs, List<String> storedLayers, boolean restores) {
         var doubts = new FileDoubts();
-        var layers = new LayerDoubts(files, options.profiles, storedLayers, doubts, warnings);
+        var layers = new LayerDoubts(files, options, storedLayers, doubts, warnings);
         var groups = new ProfileGroups(files, storedLayers);
         var references = new UnexpandedReferences(files.layers());
         Map<String, Boolean> hasEffect = new HashMap<>();

@@ -3,14 +3,22 @@ package dev.parley.http.cli.config.files;
 import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.PropertyNames;
+import dev.parley.http.cli.config.files.format.FileFormat;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the files that would fill another layer than the one they were written for. */
 final class LayerDoubts {
@@ -34,17 +42,21 @@ final class LayerDoubts {
     /** The services that have a file whose name or folder names an environment. */
     private final Set<String> servicesWithEnvironments = new HashSet<>();
 
+    private final Map<Path, Boolean> hasListedFileByDirectory = new HashMap<>();
+
+    /** The only environment of {@code --env}, if the command has no use for that option. */
+    private final Optional<String> unusedEnvironment;
+
     /**
-     * @param listed the environments of {@code --env}
      * @param storedLayers the prefixes of those that the user may read
      */
     LayerDoubts(
             FileSet files,
-            List<String> listed,
+            FileOptions options,
             List<String> storedLayers,
             FileDoubts doubts,
             Consumer<String> warnings) {
-        this.listed = listed;
+        this.listed = options.profiles;
         this.doubts = doubts;
         this.warnings = warnings;
         this.storedLayers = Set.copyOf(storedLayers);
@@ -60,6 +72,12 @@ final class LayerDoubts {
                 servicesWithEnvironments.add(LayerNames.applicationOf(layer.prefix()));
             }
         }
+        // Nobody means one file for a list of environments, and --prune-layers takes its scope from --env.
+        boolean isUnused = listed.size() == 1
+                && !options.pruneLayers
+                && servicesWithEnvironments.isEmpty()
+                && files.layers().stream().allMatch(layer -> layer.prefix().endsWith("/" + LayerNames.BASE + "/"));
+        unusedEnvironment = listed.stream().findFirst().filter(name -> isUnused && !name.equals(LayerNames.BASE));
     }
 
     private boolean namesEnvironment(ConfigFile file) {
@@ -86,7 +104,7 @@ final class LayerDoubts {
             checkNewService(change.file(), service);
         }
         if (isDerived && LayerNames.profileOf(change.prefix()).equals(LayerNames.BASE)) {
-            checkFolder(change, service);
+            checkBase(change, service);
         }
     }
 
@@ -147,7 +165,7 @@ final class LayerDoubts {
     }
 
     /** A base file beside the files of environments is meant for all of them, whatever their folder is called. */
-    private void checkFolder(FileChange change, String service) {
+    private void checkBase(FileChange change, String service) {
         ConfigFile file = change.file();
         String folder = FileFinder.name(file.directory());
         boolean isEnvironment = listed.contains(folder)
@@ -163,6 +181,28 @@ final class LayerDoubts {
                     "is in the directory " + folder + ", but would fill " + change.prefix()
                             + ", which applies to every environment; pass the parent directory with --folders env --env "
                             + folder + ", or the file with --to " + LayerNames.prefix(service, folder));
+            return;
+        }
+        unusedEnvironment
+                .filter(_ -> !hasListedFileByDirectory.computeIfAbsent(file.directory(), this::hasListedFile))
+                .ifPresent(environment -> add(
+                        file,
+                        "would fill " + change.prefix() + ", which applies to every environment, because --env only"
+                                + " recognizes file names that end in -" + environment + "; replace --env with --to "
+                                + LayerNames.prefix(service, environment)
+                                + ", or leave it out to change all environments"));
+    }
+
+    /** A command may name only some files of a directory, such as those that a commit has changed. */
+    private boolean hasListedFile(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(FileFinder::name)
+                    .filter(name -> FileFormat.of(name).isPresent())
+                    .map(FileFormat::stemOf)
+                    .anyMatch(stem -> listed.contains(stem)
+                            || FileScope.Stem.of(stem, listed).profile().isPresent());
+        } catch (IOException | UncheckedIOException unreadable) {
+            return false;
         }
     }
 

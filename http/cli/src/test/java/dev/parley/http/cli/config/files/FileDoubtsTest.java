@@ -188,6 +188,25 @@ final class FileDoubtsTest {
     }
 
     @Test
+    void anEnvironmentThatNoFileNamesDoesNotChangeTheBaseLayer() throws IOException {
+        write("@.yml", "a: 1");
+        assertRefused("./@.yml --env staging", "wrong-layer", "replace --env with --to @/staging/");
+        assertRefused("./ --env staging", "wrong-layer", "would fill @/_base/");
+
+        config("apply ./@.yml --env staging,prod").output();
+        config("apply ./@.yml --env staging").output();
+        write("@.yml", "a: 2");
+        config("plan ./ --env staging --prune-layers").output();
+        write("@.yml", "a: 3;---;spring.profiles: staging;a: 4");
+        config("plan ./@.yml --env staging").output();
+        write("@.yml", "a: 5");
+        write("@-staging.yml", "a: 6");
+        config("plan ./ --env staging").output();
+        config("apply ./@.yml --env staging").output();
+        assertEquals("{\"a\":5}", served("prod"));
+    }
+
+    @Test
     void aDirectoryOfAnEnvironmentDoesNotReorderTheBaseLayer() throws IOException {
         write("@.yml", "rules: {b: 1, a: 2}");
         config("apply ./").output();
@@ -198,7 +217,7 @@ final class FileDoubtsTest {
     @Test
     void aMemberOfAGroupIsDoubtfulOnlyWhenItGetsItsFirstValues() throws IOException {
         write("@.yml", "spring.profiles.group.prod: [db]");
-        config("apply ./ --env db").output();
+        config("apply ./").output();
         write("@-db.yml", "pool: 1");
         assertRefused("./ --env db", "profile-group", "would miss the values of db");
 
