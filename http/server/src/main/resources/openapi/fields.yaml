@@ -598,6 +598,7 @@ schemas:
     untried: The targets that would get the value without a canary
   EntriesToEdit:
     changes: The entries to store or delete. A deletion does not affect other spellings.
+    order: The paths of values in the order that their keys are to have; without it, the stored order stays
   ValuesToAssign:
     values: The values to set or delete
   ValueToAssign:

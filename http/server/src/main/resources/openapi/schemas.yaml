@@ -259,7 +259,7 @@ schemas:
   Release: {changes: [ConfigChange], (comment): text, (unchanged): UnchangedSince, (restores): integer, (source): text}
   Rollback: {(path): text, (prefix): text, revision: integer, (literal): boolean, (comment): text, (unchanged): UnchangedSince, (abort_rollouts): boolean}
   PlanRequest: {(changes): [ConfigChange], (unchanged): UnchangedSince, (restores): integer, (source): text, (set): EntryToSet, (edit): EntriesToEdit, (assign): ValuesToAssign, (apply): FilesToApply, (promote): Promotion, (undo): Undo, (rollback): Rollback, (rename): Rename, (remove): Removal, (review): text, (stages): [Stage], (stop_when): StopWhen, (healthy): text, (untried): [text]}
-  EntriesToEdit: {changes: [ConfigChange]}
+  EntriesToEdit: {changes: [ConfigChange], (order): [text]}
   ValuesToAssign: {values: [ValueToAssign]}
   ValueToAssign: {layer: text, name: text, (value): json, (delete): boolean, (path): text}
   FilesToApply: {layers: [LayerToApply], (compare_only): boolean}

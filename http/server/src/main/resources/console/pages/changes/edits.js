@@ -5,17 +5,18 @@ import { areMapKeys, flatten, nameOf, relativeTo, settingOf } from '../config/fi
 
 /**
  * @param wanted [path, value] pairs, with undefined for a path to delete
+ * @param isSame compares two values
  * @returns [{ path, before, after }] for the paths that differ, sorted by path
  */
-export function changesBetween(stored, wanted) {
+export function changesBetween(stored, wanted, isSame = sameJson) {
   return [...wanted].map(([path, after]) => ({ path, before: stored.get(path), after }))
-    .filter(({ before, after }) => !sameJson(before, after))
+    .filter(({ before, after }) => !isSame(before, after))
     .sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
 /** As `changesBetween`, and deletes every stored path that `wanted` lacks. */
-export function changesToReplace(stored, wanted) {
-  return changesBetween(stored, new Map([...[...stored.keys()].map((path) => [path, undefined]), ...wanted]));
+export function changesToReplace(stored, wanted, isSame = sameJson) {
+  return changesBetween(stored, new Map([...[...stored.keys()].map((path) => [path, undefined]), ...wanted]), isSame);
 }
 
 /** The named values of a layer: [{ name, path, value }]. The path of a member of an object continues the path of its entry. */

@@ -4,8 +4,11 @@ import { allowing } from '../../lib/doubts.js';
 import { parseJson, toJson } from '../../lib/json.js';
 import { valueIn } from '../config/cells.js';
 
-/** The intent to make these changes, which other spellings follow: [{ path, after }], where an undefined value deletes the path. */
-export const editing = (changes) => ({ edit: { changes: changes.map(({ path, after }) => (after === undefined ? { path, delete: true } : { path, value: after })) } });
+/**
+ * The intent to make these changes, which other spellings follow: [{ path, after }], where an undefined value deletes the path.
+ * @param {string[]} [order] the paths of values in the order that their keys are to have
+ */
+export const editing = (changes, order) => ({ edit: { ...(order && { order }), changes: changes.map(({ path, after }) => (after === undefined ? { path, delete: true } : { path, value: after })) } });
 
 /**
  * The intent to set values by the names that services see. An undefined value deletes the name.

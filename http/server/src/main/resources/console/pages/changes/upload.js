@@ -98,7 +98,11 @@ export async function planOf(name, bytes, destination, allowed = []) {
   const prefixes = [...layers.keys()];
   const { entries: stored } = await readLayers(conversions.size ? prefixes.flatMap(stackOf) : []);
   const misread = settleConversions(layers, conversions, stored, (line, sentence) => warnings.push(`Line ${line}: ${sentence}`));
-  const applying = (prune) => ({ layers: [...layers].map(([prefix, values]) => ({ prefix, prune, files: [{ name, syntax: untyped ? 'properties' : 'typed', values }] })) });
+  const applying = (prune, withOrder) => ({
+    layers: [...layers].map(([prefix, values]) => ({
+      prefix, prune, files: [{ name, syntax: untyped ? 'properties' : 'typed', values }], ...(withOrder && { order: [...values.keys()] }),
+    })),
+  });
   const compare = (prune) => requestPlan({ apply: { ...applying(prune), compare_only: true } });
   const deletedBy = (plan) => plan.layers.flatMap(({ prefix, values }) => values.filter(({ type }) => type === 'delete').map(({ path }) => prefix + path));
   const compared = await compare(false).catch((problem) => {
@@ -111,8 +115,10 @@ export async function planOf(name, bytes, destination, allowed = []) {
   const replaced = new Set(deletedBy(compared));
   // The node refuses to prune the whole configuration.
   const surplus = prefixes.includes('') ? [] : deletedBy(await compare(true)).filter((path) => !replaced.has(path));
+  // A node of version 1.5 would refuse the order.
+  const intent = (prune) => ({ apply: applying(prune, compared.keeps_order) });
   return {
-    title: `Upload ${name} to ${prefixes.join(', ') || '/'}`, prefixes, revision: compared.revision, warnings, intent: { apply: applying(false) },
-    option: surplus.length ? { label: `Also delete ${count(surplus.length, 'value')} missing from the file: ${pathsText(surplus)}`, intent: { apply: applying(true) } } : null,
+    title: `Upload ${name} to ${prefixes.join(', ') || '/'}`, prefixes, revision: compared.revision, warnings, intent: intent(false),
+    option: surplus.length ? { label: `Also delete ${count(surplus.length, 'value')} missing from the file: ${pathsText(surplus)}`, intent: intent(true) } : null,
   };
 }

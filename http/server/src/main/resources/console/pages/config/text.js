@@ -15,11 +15,12 @@ import { settleConversions, stackOf } from './files/conversions.js';
 import { newScalars, requireNoDoubts, valueDoubts } from './files/doubts.js';
 import { FileFault } from './files/faults.js';
 import { nest, relativeTo } from './files/paths.js';
+import { arranged, editedOrder, readOrder, sameInOrder } from './order.js';
 import { holdsSecret, placeholders, secretsHint } from './sealed.js';
 import { readLayers, readPrefixes } from './stored.js';
 import { rolloutNotices, watchRollouts } from './underway.js';
 
-/** What was edited and not published, by prefix: { text, entries }, with the entries that the text was made from. */
+/** What was edited and not published, by prefix: { text, entries, order }, with the entries and the order that the text was made from. */
 const drafts = new Map();
 addEventListener('beforeunload', (event) => { if (drafts.size) event.preventDefault(); });
 
@@ -27,19 +28,25 @@ export function textView({ place, actions, prefix, signal, published }) {
   const readonly = !maySome('write', 'config', prefix);
   const notices = h('div', { role: 'status' });
 
+  async function readValues() {
+    const read = await readPrefixes([prefix], signal);
+    return { entries: read.entries, order: await readOrder(prefix, read, signal) };
+  }
+
   async function load() {
     fill(place, loading('the values'));
     fill(actions);
     try {
-      const [yaml, { entries }] = await Promise.all([loadModule('yaml', () => import('./files/yaml.js')), drafts.get(prefix) ?? readPrefixes([prefix], signal)]);
-      if (!signal.aborted) edit(yaml, entries);
+      const [yaml, { entries, order }] = await Promise.all([loadModule('yaml', () => import('./files/yaml.js')), drafts.get(prefix) ?? readValues()]);
+      if (!signal.aborted) edit(yaml, entries, order);
     } catch (problem) {
       if (!signal.aborted) fill(place, failure(problem, load));
     }
   }
 
-  function edit({ readYaml, writeYaml }, entries) {
-    const { tree, entriesOf } = nest(entries, prefix);
+  function edit({ readYaml, writeYaml }, entries, order) {
+    const { tree: nested, entriesOf } = nest(entries, prefix);
+    const tree = arranged(nested, order);
     const { hide, restore } = placeholders(toJson(tree));
     const original = writeYaml(parseJson(hide(toJson(tree))));
 
@@ -62,7 +69,7 @@ export function textView({ place, actions, prefix, signal, published }) {
       label: `YAML of ${prefix}`, readonly, value: drafts.get(prefix)?.text ?? original, syntax: { colour: colourYaml, fault, opensBlock: /:\s*[|>]?[-+]?\s*$/ },
       onchange(value) {
         if (value === original) drafts.delete(prefix);
-        else drafts.set(prefix, { text: value, entries });
+        else drafts.set(prefix, { text: value, entries, order });
       },
     });
 
@@ -75,25 +82,26 @@ export function textView({ place, actions, prefix, signal, published }) {
       const conversions = new Map([...parsed.conversions].map(([name, conversion]) => [prefix + name, conversion]));
       const { entries: stored } = await readLayers(conversions.size ? stackOf(prefix) : []);
       const misread = settleConversions(new Map([[prefix, values]]), conversions, stored, (line, sentence) => warnings.push(`Line ${line}: ${sentence}`));
-      const edits = changesToReplace(entries, new Map([...values].map(([path, value]) => [prefix + path, value])));
+      const edits = changesToReplace(entriesOf(tree), new Map([...values].map(([path, value]) => [prefix + path, value])), sameInOrder);
       const doubts = valueDoubts({ text: text.value }, newScalars(prefix, edits.map((each) => ({ ...each, path: each.path.slice(prefix.length) }))), misread);
       await insisting(async (allowed) => requireNoDoubts('The text', doubts, allowed));
       const now = await readPrefixes([prefix], signal);
-      const changes = changesBetween(now.entries, edits.map(({ path, after }) => [path, after]));
-      if (!changes.length) {
+      const changes = changesBetween(now.entries, edits.map(({ path, after }) => [path, after]), sameInOrder);
+      const newOrder = order ? await editedOrder(prefix, tree, parsed.value) : undefined;
+      if (!changes.length && !newOrder) {
         toast('There are no changes to publish');
         return;
       }
       const overwritten = changes.filter(({ path, before }) => !sameJson(before, entries.get(path))).map(({ path }) => path);
       if (overwritten.length) warnings.unshift(`Somebody changed ${pathsText(overwritten)} while you were editing. “Before” shows their version.`);
-      if (!(await confirmChange({ title: `Publish ${prefix}`, intent: editing(changes), isFile: true, prefixes: [prefix], revision: now.revision, warnings }))) return;
+      if (!(await confirmChange({ title: `Publish ${prefix}`, intent: editing(changes, newOrder), isFile: true, prefixes: [prefix], revision: now.revision, warnings }))) return;
       discard();
       published();
     }
 
     fill(actions, !readonly && [button('Discard', discard), button('Preview…', () => save().catch(tell), { kind: 'primary' })]);
     fill(place, notices,
-      h('p.hint.soft', 'These are the values stored under ', h('code', prefix || '/'), readonly ? '. You may read them, but not change them.' : '. Removing a key deletes its value. Comments are not stored.'),
+      h('p.hint.soft', 'These are the values stored under ', h('code', prefix || '/'), readonly ? '. You may read them, but not change them.' : `. Removing a key deletes its value. Comments ${order ? 'are' : 'and the order of keys are'} not stored.`),
       !readonly && holdsSecret(tree) && secretsHint(), text.node);
   }
 

@@ -425,6 +425,7 @@ final class ConsoleUploadBrowserTest {
                         "{\"c\":\"DE\",\"z\":\"1\",\"l\":[\"a\"],\"b\":true}",
                         "a.yml",
                         "c: NO\nz: 01234\nl: [off, a]\nb: no\nnew: yes"),
+                new Case("{\"r/a\":1}", "a.yml", "z: 1\nr: {/login: 1, /**: 2, a: 1}"),
                 new Case("{\"DB_POOL\":1}", "a.yml", "db: {pool: 2}"),
                 new Case("{\"h\":[1]}", "a.properties", "h[0]=2"),
                 new Case("{\"db.pool\":1}", "a.yml", "db: {pool: 2}"),
@@ -445,8 +446,34 @@ final class ConsoleUploadBrowserTest {
                 apply(Files.writeString(directory.resolve(each.name()), each.text()), ofCommand, prune);
                 assertEquals("", page.evaluate(APPLY, List.of(each.name(), each.text(), ofConsole, prune)));
                 assertEquals(stored(ofCommand), stored(ofConsole), each + (prune ? " with --prune" : ""));
+                assertEquals(servedNames(ofCommand), servedNames(ofConsole), each::toString);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gate1, gate1/prod/", "gate2, gate2/prod/rules/", "gate3, gate3/"})
+    void theEditorShowsAndStoresTheOrder(String service, String prefix, @TempDir Path directory) throws IOException {
+        String layer = service + "/prod/";
+        apply(Files.writeString(directory.resolve("a.yml"), "rules: {zz: 1, aa: 1, mm: 1}"), layer, false);
+        page.navigate(url() + "/console/config?view=values&yaml=" + prefix);
+        Locator yaml = page.getByLabel("YAML of " + prefix);
+        assertThat(yaml).hasValue(Pattern.compile("zz: 1\\s+aa: 1\\s+mm: 1"));
+
+        yaml.fill(yaml.inputValue().replace("zz", "@").replace("mm", "zz").replace("@", "mm"));
+        page.getByText("Preview…").click();
+        Locator dialog = page.getByRole(AriaRole.DIALOG);
+        assertThat(dialog).containsText(layer + " (order of keys)");
+        dialog.getByRole(
+                        AriaRole.BUTTON,
+                        new Locator.GetByRoleOptions().setName("Publish").setExact(true))
+                .click();
+        assertThat(dialog).hasCount(0);
+
+        assertEquals(List.of("rules.mm", "rules.aa", "rules.zz"), servedNames(layer));
+        page.navigate(url() + "/console/services?tab=history&service=" + service);
+        assertThat(page.getByText("Changed the order of keys under " + layer)).isVisible();
+        assertThat(page.getByText("Changed 3 values and the order of keys")).isVisible();
     }
 
     /** A semicolon stands for a line break, and a middle dot for a no-break space. */
@@ -598,6 +625,13 @@ final class ConsoleUploadBrowserTest {
 
     private static Map<String, String> stored(String prefix) {
         return entries(server.get("/v1/config?relative=true&prefix=" + prefix).body());
+    }
+
+    private static List<String> servedNames(String layer) {
+        String[] names = layer.split("/");
+        return List.copyOf(server.get("/v1/config-apps/" + names[0] + "?profiles=" + names[1])
+                .json()
+                .propertyNames());
     }
 
     private static void apply(Path file, String prefix, boolean prune) {

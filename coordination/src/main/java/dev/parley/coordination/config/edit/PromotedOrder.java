@@ -60,7 +60,7 @@ final class PromotedOrder {
         return name.substring(0, Math.max(0, name.lastIndexOf(name.endsWith("]") ? '[' : '.')));
     }
 
-    private static Map<String, Bytes> valuesByPath(ConfigLayer layer) {
+    static Map<String, Bytes> valuesByPath(ConfigLayer layer) {
         Map<String, Bytes> values = new HashMap<>();
         MergedConfig.of(List.of(layer))
                 .properties()

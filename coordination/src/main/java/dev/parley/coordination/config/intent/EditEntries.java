@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.change.RefusedChange;
 import dev.parley.coordination.config.edit.CompletedChanges;
+import dev.parley.coordination.config.edit.EditedOrder;
 import dev.parley.coordination.config.edit.LayerEditor;
 import dev.parley.coordination.config.edit.PlanWarning;
 import dev.parley.coordination.config.edit.ResultChecks;
@@ -14,19 +15,30 @@ import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.data.LayerPath;
+import dev.parley.store.data.ValuePaths;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** Makes the given changes, {@linkplain CompletedChanges completed} with the lists of their elements and with their other spellings. */
-public record EditEntries(List<ConfigChange> changes) implements Intent {
+/**
+ * Makes the given changes, {@linkplain CompletedChanges completed} with the lists of their elements and with their other spellings.
+ *
+ * @param order the paths of values in their {@linkplain EditedOrder wanted order}; empty if the stored order stays
+ */
+public record EditEntries(List<ConfigChange> changes, List<String> order) implements Intent {
+    public EditEntries(List<ConfigChange> changes) {
+        this(changes, List.of());
+    }
 
     Draft draft(Planning planning) {
         Set<ConfigChange> completed = new LinkedHashSet<>(changes);
         List<ConfigChange> followers = new ArrayList<>();
-        List<String> guarded = new ArrayList<>();
+        Set<String> guarded = new LinkedHashSet<>();
         ResultChecks.byLayer(changes).forEach((prefix, ofLayer) -> {
             List<ConfigChange> all = completed(
                     planning, prefix, ofLayer, !planning.context().allowed().contains(Doubt.OTHER_SPELLING));
@@ -39,12 +51,46 @@ public record EditEntries(List<ConfigChange> changes) implements Intent {
                 guarded.add(prefix);
             }
         });
+        for (ConfigChange ordered : orders(planning, List.copyOf(completed))) {
+            completed.add(ordered);
+            guarded.add(LayerPath.of(ordered.path()).orElseThrow().layer());
+        }
         String original = changes.size() == 1 ? changes.getFirst().path().toString() : "an edited entry";
         Optional<PlanWarning> warning = PlanWarning.about(
                 PlanWarning.Type.OTHER_SPELLING,
                 followers.stream().map(follower -> follower.path().toString()).toList(),
                 list -> "the change also applies to " + list + ", which defines the same name as " + original);
-        return new Draft(List.copyOf(completed), guarded, "", warning.stream().toList(), new Draft.Origin.Edit());
+        return new Draft(
+                List.copyOf(completed),
+                List.copyOf(guarded),
+                "",
+                warning.stream().toList(),
+                new Draft.Origin.Edit());
+    }
+
+    private List<ConfigChange> orders(Planning planning, List<ConfigChange> completed) {
+        if (order.isEmpty() || !planning.keepsOrders()) {
+            return List.of();
+        }
+        Map<String, List<String>> wanted = new TreeMap<>();
+        order.forEach(path -> LayerPath.of(path)
+                .ifPresent(parts -> wanted.computeIfAbsent(parts.layer(), absent -> new ArrayList<>())
+                        .add(parts.entry())));
+        // A release may change a path only once.
+        ValuePaths.ofKeys(completed.stream().map(ConfigChange::path).toList())
+                .orderedLayers()
+                .forEach(wanted::remove);
+        Map<String, List<ConfigChange>> byLayer = ResultChecks.byLayer(completed);
+        List<ConfigChange> orders = new ArrayList<>();
+        wanted.forEach((prefix, paths) -> {
+            planning.context().require(Planning.toRead(prefix));
+            ConfigLayer layer = planning.layer(prefix);
+            List<ConfigChange> ofLayer = byLayer.getOrDefault(prefix, List.of());
+            if (!planning.leavesOrder(layer, ofLayer)) {
+                EditedOrder.of(layer, ofLayer, paths).ifPresent(orders::add);
+            }
+        });
+        return orders;
     }
 
     /** The other spellings cannot follow in a layer that the caller may not read, because the release would show their entries. */

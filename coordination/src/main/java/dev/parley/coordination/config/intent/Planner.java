@@ -107,7 +107,9 @@ public record Planner(ConfigChanges changes, SecretCopies secrets) {
                 yield Draft.ofEdit(given);
             }
             case EditEntries edit -> {
-                terms.requireFits(edit.changes());
+                if (edit.order().isEmpty() || !edit.changes().isEmpty()) {
+                    terms.requireFits(edit.changes());
+                }
                 yield edit.draft(planning);
             }
             case SetEntry set -> set.draft(planning);

@@ -71,6 +71,13 @@ record Planning(ChangeContext context, StateSnapshot read, Map<SecretCopies.Copy
                 .isEmpty();
     }
 
+    /** Whether these values change without the layer's order. An order alone is refused instead, because the change would have no effect. */
+    boolean leavesOrder(ConfigLayer layer, List<ConfigChange> values) {
+        List<String> written =
+                values.stream().map(change -> layer.entryOf(change.path())).toList();
+        return mayWriteOnlyValues(layer.prefix(), written) || (!written.isEmpty() && isOrderInRollout(layer.prefix()));
+    }
+
     ProposedLayers storedLayers() {
         return new ProposedLayers(read, context, List.of(), () -> false);
     }

@@ -32,13 +32,8 @@ public record Promote(String application, String from, String to, List<String> n
         }
         Promotion.Result values = promotion.plan(
                 (json, sourceLayer, targetLayer) -> secrets.copy(planning, json, sourceLayer, targetLayer));
-        List<String> written = values.changes().stream()
-                .map(change -> target.getLast().entryOf(change.path()))
-                .toList();
-        // A promotion of nothing but an order is refused during such a roll-out, because it would have no effect.
-        boolean leavesOrder = planning.mayWriteOnlyValues(values.layer(), written)
-                || (!written.isEmpty() && planning.isOrderInRollout(values.layer()));
-        Promotion.Result result = leavesOrder ? values : promotion.withOrder(values);
+        Promotion.Result result =
+                planning.leavesOrder(target.getLast(), values.changes()) ? values : promotion.withOrder(values);
         List<PlanWarning> warnings = new ArrayList<>(result.warnings());
         if (!hasLayer(target, LayerNames::profileOf, to)) {
             warnings.addFirst(new PlanWarning(

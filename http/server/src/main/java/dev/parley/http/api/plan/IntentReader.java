@@ -55,7 +55,7 @@ public final class IntentReader {
     static Intent read(String kind, JsonObject body) {
         return switch (kind) {
             case "set" -> set(body.object(kind));
-            case "edit" -> new EditEntries(ReleaseBody.changes(body.object(kind).only(List.of("changes"))));
+            case "edit" -> edit(body.object(kind));
             case "assign" -> assign(body.object(kind));
             case "apply" -> apply(body.object(kind));
             case "promote" -> promote(body.object(kind));
@@ -73,6 +73,12 @@ public final class IntentReader {
         Key path = PathKeys.ofField(body.pointer("path"), body.requiredText("path"));
         Bytes value = body.json("value").orElseThrow(() -> body.missing("value"));
         return new SetEntry(ReleaseBody.change(path, Optional.of(value)), body.number("if_revision", 0, Numbers.MAX));
+    }
+
+    private static EditEntries edit(JsonObject body) {
+        List<String> order = body.only(List.of("changes", "order")).texts("order", Limits.CHANGES_PER_PROPOSAL_MAX);
+        order.forEach(path -> requireBounded(body.pointer("order"), path));
+        return new EditEntries(ReleaseBody.changes(body), order);
     }
 
     private static AssignValues assign(JsonObject body) {
