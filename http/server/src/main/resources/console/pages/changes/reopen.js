@@ -5,7 +5,7 @@ import { sameJson, toJson } from '../../lib/json.js';
 import { reportingErrors, toast } from '../../lib/parts.js';
 import { may, mayAll } from '../../lib/permissions.js';
 import { changesIn, OMITTED, pathsText } from '../config/cells.js';
-import { layerAt, layersAt } from '../config/stored.js';
+import { isKeyOrder, layerAt, layersAt } from '../config/stored.js';
 import { serviceLink } from '../services/links.js';
 import { readMerged, valuesIn } from '../services/merged.js';
 import { draftOf } from './draft.js';
@@ -18,7 +18,7 @@ import { requestPlan } from './plan.js';
 /** @param {Change} change @returns {boolean} */
 function fitsInDraft({ path, before }) {
   const layer = layerAt(path);
-  return layer !== null && before !== OMITTED && may('write', 'config', path) && mayAll('read', 'config', layer.prefix);
+  return layer !== null && !isKeyOrder(path) && before !== OMITTED && may('write', 'config', path) && mayAll('read', 'config', layer.prefix);
 }
 
 /**

@@ -7,6 +7,7 @@ import { button, table } from '../../lib/parts.js';
 import { breakable, breakableJson } from './breaks.js';
 import { showSecrets } from './commands.js';
 import { isSealed, looksSecret, mayOpen, sealsMore, withoutSecrets } from './sealed.js';
+import { isKeyOrder, layerAt } from './stored.js';
 
 const CHARACTERS_SHOWN = 300;
 const ROWS_SHOWN = 300;
@@ -41,9 +42,16 @@ export function longTable(label, columns, rows) {
   return node;
 }
 
+/** Words the paths of a release as ValuePaths.java does. @param naming words those of the values */
+export function withOrderText(paths, naming) {
+  const { values = [], orders = [] } = Object.groupBy(paths, (path) => (isKeyOrder(path) ? 'orders' : 'values'));
+  if (!orders.length) return naming(values);
+  return values.length ? `${naming(values)} and the order of keys` : `the order of keys under ${layerAt(orders[0]).prefix}${orders.length > 1 ? ' and elsewhere' : ''}`;
+}
+
 /** The first paths of a release, and how many follow. */
 export function pathsText(paths) {
-  return paths.slice(0, PATHS_SHOWN).join(', ') + (paths.length > PATHS_SHOWN ? ` and ${number(paths.length - PATHS_SHOWN)} more` : '');
+  return withOrderText(paths, (values) => values.slice(0, PATHS_SHOWN).join(', ') + (values.length > PATHS_SHOWN ? ` and ${number(values.length - PATHS_SHOWN)} more` : ''));
 }
 
 /** A stage of a roll-out in words, such as "50% of zone=a for 10 min". */
@@ -76,7 +84,7 @@ export function valueColumns(changes, noneBefore, noneAfter) {
 
 /** @param changes of stored entries: [{ path, before, after }] */
 export function changeTable(changes) {
-  return longTable('Changes', [{ name: 'Path', kind: 'mono', cell: ({ path }) => breakable(path) }, ...valueColumns(changes, 'no entry', 'deleted')], changes);
+  return longTable('Changes', [{ name: 'Path', kind: 'mono', cell: ({ path }) => breakable(isKeyOrder(path) ? `${layerAt(path).prefix} (order of keys)` : path) }, ...valueColumns(changes, 'no entry', 'deleted')], changes);
 }
 
 /** A field of an object from `parseJson`, which the node may have left out because of its size. */
@@ -91,7 +99,7 @@ export function changesIn(json, old) {
 
 /** What a review or a roll-out changes, in a few words. The list of reviews names only the first paths of a large one. */
 export function subjectText({ paths, count: total, schemas = [] }) {
-  return [total > paths.length ? `${paths[0]} and ${number(total - 1)} more` : pathsText(paths),
+  return [total > paths.length ? withOrderText(paths, (values) => `${values[0]} and ${number(total - paths.length + values.length - 1)} more`) : pathsText(paths),
     schemas.length > 0 && `the schema of ${pathsText(schemas.map(({ prefix }) => prefix || 'all paths'))}`].filter(Boolean).join('; ');
 }
 

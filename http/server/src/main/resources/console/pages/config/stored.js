@@ -22,6 +22,10 @@ export function layerAt(path) {
   return rest.length > 0 && isName(app) && isProfile(profile) ? { app, profile, prefix: layerOf(app, profile) } : null;
 }
 
+/** The entry that holds the order of a layer's keys, as in LayerPath.java. It is among the paths of a release, but is no value. */
+const KEY_ORDER = '~key-order-c0225cfefb6790d4';
+export const isKeyOrder = (path) => path === `${layerAt(path)?.prefix}${KEY_ORDER}`;
+
 /** The distinct layers that contain the paths. */
 export const layersAt = (paths) => [...new Set(paths.map((path) => layerAt(path)?.prefix))].filter(Boolean).map(layerAt);
 

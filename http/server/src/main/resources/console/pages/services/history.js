@@ -4,6 +4,7 @@ import { count, moment } from '../../lib/format.js';
 import { button, empty, failure, loading } from '../../lib/parts.js';
 import { may, mayAll, maySome } from '../../lib/permissions.js';
 import { when } from '../../lib/times.js';
+import { withOrderText } from '../config/cells.js';
 import { nameOf } from '../config/files/paths.js';
 import { authorization } from '../config/protection.js';
 import { BASE, layerOf, layersAt, SHARED } from '../config/stored.js';
@@ -94,7 +95,7 @@ function releaseItem(service, release, shownProfile, all) {
     changes.length > CHANGES_SHOWN && h('li', button(`Show all ${count(changes.length, 'change')}`, () => fill(lines, linesOf(changes)), { kind: 'link' })));
   const title = rollout
     ? [h('a.inline', { href: rolloutLink(rollout) }, `Roll-out ${rollout}`), ` was ${release.state} and reverted`]
-    : comment ?? `Changed ${count(changes.length, 'value')}`;
+    : comment ?? `Changed ${withOrderText(changes.map(({ path }) => path), ({ length }) => count(length, 'value'))}`;
   const prefixes = rollbackScopes(service, changes, shownProfile);
   const laterIn = (prefix) => all.filter((other) => other.revision > revision && isWithin(prefix, other)).length;
   return h('li', { class: rollout && 'reverted' },

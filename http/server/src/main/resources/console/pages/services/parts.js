@@ -6,7 +6,7 @@ import { may } from '../../lib/permissions.js';
 import { breakable } from '../config/breaks.js';
 import { valueCell } from '../config/cells.js';
 import { nameOf } from '../config/files/paths.js';
-import { BASE, layerAt, SHARED } from '../config/stored.js';
+import { BASE, isKeyOrder, layerAt, SHARED } from '../config/stored.js';
 import { reopenRollout } from './dialogs.js';
 
 /** The colours of the states of roll-outs and reviews. */
@@ -42,7 +42,7 @@ export const searchField = (label, value, oninput) => h('input', { type: 'search
 /** @param change { path, before, after, deletes }; `before` is undefined if there was no value, or if it is not known */
 export function changeLine({ path, before, after, deletes }, app) {
   const rest = path.split('/').slice(2).join('/');
-  return h('li', rest && h('span.badge', layerName(path, app)), h('code', breakable(rest ? nameOf(rest) : path)),
+  return h('li', rest && h('span.badge', layerName(path, app)), isKeyOrder(path) ? h('span', 'order of keys') : h('code', breakable(rest ? nameOf(rest) : path)),
     before !== undefined && h('del', valueCell(before)),
     deletes ? h('span.bad-text', 'deleted') : after !== undefined && h('span.after', h('span.soft', '→'), valueCell(after)));
 }

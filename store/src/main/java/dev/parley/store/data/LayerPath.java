@@ -9,8 +9,13 @@ import java.util.Optional;
  * @param entry the path within the layer, which may contain further slashes
  */
 public record LayerPath(String application, String profile, String entry) {
-    /** The entry that holds the order of a layer's names. No file has this path, because paths escape the tildes of keys. */
-    public static final String KEY_ORDER = "~key-order";
+    /**
+     * The entry that holds the order of a layer's names. No file has this path, because paths escape the tildes of keys.
+     *
+     * <p>The random digits keep it apart from the values of earlier versions, which accepted any text as a path except for U+0000. That
+     * character would serve too, but it would break the scripts and proxies that handle the paths of a release.
+     */
+    public static final String KEY_ORDER = "~key-order-c0225cfefb6790d4";
 
     /** Whether the path is the {@link #KEY_ORDER} of a layer, which is not one of the layer's values. */
     public static boolean isKeyOrder(Key path) {

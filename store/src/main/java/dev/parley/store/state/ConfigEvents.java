@@ -4,6 +4,7 @@ import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.HookScope;
 import dev.parley.store.command.LivenessCommand;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.ValuePaths;
 import dev.parley.store.view.ClusterEvents.Field;
 import dev.parley.store.view.Hooks;
 import java.util.ArrayList;
@@ -21,13 +22,28 @@ final class ConfigEvents {
     }
 
     /** Returns the first paths as the field of an event. */
-    static Field paths(List<Key> paths, int countMax) {
-        return new Field(
-                "paths", paths.stream().limit(countMax).map(Key::toString).collect(Collectors.joining(" ")));
+    static Field paths(ValuePaths paths, int countMax) {
+        return new Field("paths", first(paths.values(), countMax));
     }
 
-    static Field count(List<Key> paths) {
-        return new Field("count", Integer.toString(paths.size()));
+    static Field count(ValuePaths paths) {
+        return new Field("count", Integer.toString(paths.values().size()));
+    }
+
+    /** Returns the first layers whose order of keys changes, as a detail of an event. */
+    static Field keyOrder(ValuePaths paths, int countMax) {
+        return new Field("key_order", first(paths.orderedLayers(), countMax));
+    }
+
+    private static String first(List<String> paths, int countMax) {
+        return paths.stream().limit(countMax).collect(Collectors.joining(" "));
+    }
+
+    /** Older nodes take every path for a value, and must store the same event. */
+    static ValuePaths split(BatchContext run, List<Key> paths) {
+        return run.formatLevel() >= EntryCodec.LEVEL_OF_INTENDED_CONFIG
+                ? ValuePaths.ofKeys(paths)
+                : new ValuePaths(paths.stream().map(Key::toString).toList(), List.of());
     }
 
     /** @param details are omitted if they are empty, and also below format level 11, where older nodes must store the same event */

@@ -9,6 +9,7 @@ import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.RevisionRecord;
+import dev.parley.store.data.ValuePaths;
 import dev.parley.store.view.ClusterEvents;
 import dev.parley.store.view.ConfigProposal;
 import dev.parley.store.view.ConfigProposals;
@@ -52,14 +53,16 @@ final class ConfigRevisions {
                         .noneMatch(hook -> hook.wants(HookCommand.CONFIG_CHANGED) && touches.test(hook.scope()))) {
             return;
         }
+        ValuePaths changed = ConfigEvents.split(run, paths);
         ConfigEvents.add(
                 run,
                 HookCommand.CONFIG_CHANGED,
                 touches,
                 List.of(
                         new ClusterEvents.Field("revision", Long.toString(run.revision())),
-                        ConfigEvents.count(paths),
-                        ConfigEvents.paths(paths, PATHS_IN_EVENT_MAX)),
+                        ConfigEvents.count(changed),
+                        ConfigEvents.paths(changed, PATHS_IN_EVENT_MAX)),
+                ConfigEvents.keyOrder(changed, PATHS_IN_EVENT_MAX),
                 new ClusterEvents.Field("author", record.author()),
                 new ClusterEvents.Field("comment", commentOf(run.unkept(), record)));
     }

@@ -3,6 +3,7 @@ package dev.parley.store.state;
 import dev.parley.store.command.ProtectedScope;
 import dev.parley.store.command.ReviewedChange;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.ValuePaths;
 import dev.parley.store.view.Clearance;
 import dev.parley.store.view.ClusterEvents.Field;
 import dev.parley.store.view.ConfigProposal;
@@ -35,8 +36,10 @@ final class ProtectionEvents {
                 ConfigEvents.touching(change.paths()).or(hook -> change.schemaPrefixes().stream()
                         .map(Key::toString)
                         .anyMatch(hook::overlapsPrefix)),
-                summary(Stream.concat(change.paths().stream(), change.schemaPrefixes().stream())
-                        .toList()),
+                summary(
+                        run,
+                        Stream.concat(change.paths().stream(), change.schemaPrefixes().stream())
+                                .toList()),
                 new Field("review", Long.toString(review.id())),
                 new Field("author", review.author()),
                 new Field("user", user),
@@ -50,7 +53,7 @@ final class ProtectionEvents {
                 run,
                 "config_emergency",
                 hook -> paths.stream().map(Key::toString).anyMatch(hook::overlapsPrefix),
-                summary(paths),
+                summary(run, paths),
                 new Field("author", emergency.user()),
                 new Field("reason", emergency.reason()));
     }
@@ -61,13 +64,18 @@ final class ProtectionEvents {
                 run,
                 "config_rolled_back",
                 ConfigEvents.touching(proposal.paths()),
-                summary(proposal.paths()),
+                summary(run, proposal.paths()),
                 new Field("author", proposal.author()),
                 new Field("restores", Long.toString(restoredRevision)),
                 new Field("comment", proposal.comment()));
     }
 
-    private static List<Field> summary(List<Key> paths) {
-        return List.of(ConfigEvents.count(paths), ConfigEvents.paths(paths, PATHS_IN_EVENT_MAX));
+    private static List<Field> summary(BatchContext run, List<Key> paths) {
+        ValuePaths changed = ConfigEvents.split(run, paths);
+        Field count = ConfigEvents.count(changed);
+        Field values = ConfigEvents.paths(changed, PATHS_IN_EVENT_MAX);
+        return changed.orderedLayers().isEmpty()
+                ? List.of(count, values)
+                : List.of(count, values, ConfigEvents.keyOrder(changed, PATHS_IN_EVENT_MAX));
     }
 }

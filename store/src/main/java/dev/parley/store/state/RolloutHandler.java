@@ -16,6 +16,7 @@ import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.StateMap;
 import dev.parley.store.data.SystemKeys;
+import dev.parley.store.data.ValuePaths;
 import dev.parley.store.data.Version.Live;
 import dev.parley.store.data.Version.Tombstone;
 import dev.parley.store.rollout.InstanceReport;
@@ -415,13 +416,14 @@ final class RolloutHandler {
     }
 
     private static void tell(BatchContext run, String event, Rollout rollout) {
+        ValuePaths changed = ConfigEvents.split(run, rollout.paths());
         List<Field> data = new ArrayList<>(List.of(
                 new Field("rollout", Long.toString(rollout.id())),
                 new Field("state", rollout.state().name().toLowerCase(Locale.ROOT)),
                 new Field(
                         "stage",
                         rollout.begun().size() + "/" + rollout.plan().stages().size()),
-                ConfigEvents.paths(rollout.paths(), PATHS_TOLD_MAX)));
+                ConfigEvents.paths(changed, PATHS_TOLD_MAX)));
         if (!rollout.reason().isEmpty()) {
             data.add(new Field("reason", rollout.reason()));
         }
@@ -435,7 +437,8 @@ final class RolloutHandler {
                 event,
                 ConfigEvents.touching(rollout.paths()),
                 data,
-                ConfigEvents.count(rollout.paths()),
+                ConfigEvents.count(changed),
+                ConfigEvents.keyOrder(changed, PATHS_TOLD_MAX),
                 new Field("author", rollout.author()),
                 new Field("comment", rollout.comment()));
     }

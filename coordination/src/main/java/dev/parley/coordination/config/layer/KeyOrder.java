@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import dev.parley.coordination.json.StrictJson;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.LayerPath;
+import dev.parley.store.data.ValuePaths;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,7 +26,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * The order that files have given to the names of one layer.
  *
  * <p>The order is a list of names, stored as the layer's entry {@value #ENTRY}. Being an entry, it shares the layer's permissions, history,
- * reviews and roll-outs, and a release changes it together with the values. It is no value, so programs never receive it.
+ * reviews and roll-outs, and a release changes it together with the values. It is no value, so programs never receive it, and
+ * {@link ValuePaths} keeps it out of the counts that people read.
  *
  * <p>A name has the position of the longest listed name that it equals or lies below. Names with equal positions are sorted, and names
  * without one come last. A map is therefore either <em>ordered</em>, if names below it are listed, or sorted. The list may name values that

@@ -11,6 +11,7 @@ import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.client.UnsealOption;
 import dev.parley.http.cli.shared.client.UntriedOption;
+import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.output.Listing;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.CommandGroup;
@@ -66,8 +67,9 @@ final class RolloutCommands {
         JsonNode clients = rollout.path("clients");
         String left = rollout.path("stage_left").asString("");
         String reason = rollout.path("reason").asString("");
-        StringBuilder paths = new StringBuilder();
-        rollout.path("paths").forEach(path -> paths.append(' ').append(path.asString("")));
+        String paths = rollout.path("paths").isEmpty()
+                ? ""
+                : " " + Fields.paths(rollout.path("paths")).phrase(values -> String.join(" ", values));
         return rollout.path("id").asString("") + "  " + rollout.path("state").asString("") + "  stage "
                 + rollout.path("stage") + "/" + rollout.path("stages").size()
                 + (withTime && !left.isEmpty() ? ", " + left + " left" : "") + "  read " + clients.path("read")
@@ -163,9 +165,15 @@ final class RolloutCommands {
                     "clients.applied",
                     "clients.rejected",
                     "clients.silent",
-                    "paths",
+                    "shown.paths",
                     "reason");
-            print(get(URL).json().path("items"), rollouts);
+            JsonNode items = get(URL).json().path("items");
+            if (!form.isJson()) {
+                items.forEach(item -> ((ObjectNode) item)
+                        .putObject("shown")
+                        .put("paths", Fields.paths(item.path("paths")).phrase(values -> String.join(", ", values))));
+            }
+            print(items, rollouts);
         }
     }
 

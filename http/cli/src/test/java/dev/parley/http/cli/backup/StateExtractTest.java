@@ -2,6 +2,7 @@ package dev.parley.http.cli.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.EntryCodec;
@@ -20,7 +21,7 @@ final class StateExtractTest {
             server.node().useNewestFormat();
             server.put("/v1/config/shop/prod/db/pool", "1");
             server.put("/v1/config/shop/prod/db/url", "2");
-            server.put("/v1/config/shop/prod/~key-order", "[\"db.url\",\"db.pool\"]");
+            server.put("/v1/config/shop/prod/" + KeyOrder.ENTRY, "[\"db.url\",\"db.pool\"]");
 
             try (var view = server.node().replica().view().orElseThrow()) {
                 var extract =
@@ -41,7 +42,7 @@ final class StateExtractTest {
             server.node().useNewestFormat();
             server.put("/v1/config/shop/prod/db/pool", "1");
             server.put("/v1/config/shop/prod/db/url", "2");
-            server.put("/v1/config/shop/prod/~key-order", "[\"db.url\",\"db.pool\"]");
+            server.put("/v1/config/shop/prod/" + KeyOrder.ENTRY, "[\"db.url\",\"db.pool\"]");
             Path file = directory.resolve("shop.json");
             try (var view = server.node().replica().view().orElseThrow()) {
                 var extract = new StateExtract(view, "shop/", view.position().revision(), 0, Assertions::fail);
@@ -49,7 +50,7 @@ final class StateExtractTest {
             }
             run(server, "config plan " + file + " --to shop/ --prune --exit-code");
             run(server, "config delete --prefix shop/");
-            server.delete("/v1/config/shop/prod/~key-order");
+            server.delete("/v1/config/shop/prod/" + KeyOrder.ENTRY);
 
             run(server, "config apply " + file + " --to shop/");
             run(older, "config apply " + file + " --to shop/");

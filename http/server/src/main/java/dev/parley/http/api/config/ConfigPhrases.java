@@ -4,6 +4,7 @@ import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.audit.AuditText;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.ValuePaths;
 import java.util.List;
 
 /** How the audit log names the values that a request concerns. It gets their paths, and never their content. */
@@ -12,7 +13,10 @@ public final class ConfigPhrases {
 
     /** One path, or for example "3 values of orders in prod (db.host, pool, timeout)". */
     public static String values(List<Key> keys) {
-        List<String> paths = keys.stream().map(Key::toString).toList();
+        return ValuePaths.ofKeys(keys).phrase(ConfigPhrases::named);
+    }
+
+    private static String named(List<String> paths) {
         if (paths.size() == 1) {
             return AuditText.name(paths.getFirst());
         }

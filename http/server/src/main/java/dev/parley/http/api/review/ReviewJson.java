@@ -26,6 +26,7 @@ import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Keyspace;
+import dev.parley.store.data.LayerPath;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Review;
 import dev.parley.store.view.Reviews;
@@ -100,10 +101,19 @@ final class ReviewJson {
         json.name("id").text(Long.toString(review.id())).name("state").text(state());
         json.name("author").text(review.author()).name("at").text(Times.format(review.atMillis()));
         json.name("comment").text(check.change().comment());
+        // The orders have a limit of their own, so that a client can take the omitted paths for values.
         ConfigJson.texts(
                 json,
                 "paths",
-                check.paths().stream().limit(pathsMax).map(Key::toString).toList());
+                Stream.concat(
+                                check.paths().stream()
+                                        .filter(path -> !LayerPath.isKeyOrder(path))
+                                        .limit(pathsMax),
+                                check.paths().stream()
+                                        .filter(LayerPath::isKeyOrder)
+                                        .limit(pathsMax))
+                        .map(Key::toString)
+                        .toList());
         json.name("count").number(check.paths().size());
         writeApprovals(json);
         check.change().plan().ifPresent(plan -> {

@@ -3,6 +3,7 @@ package dev.parley.http.api.access;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.http.audit.AuditAction;
 import dev.parley.http.audit.AuditClass;
@@ -12,6 +13,7 @@ import dev.parley.http.audit.AuditWriter.WhenFull;
 import dev.parley.http.audit.Trail;
 import dev.parley.http.server.HttpReply;
 import dev.parley.http.server.TestServer;
+import dev.parley.store.data.LayerPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +65,13 @@ final class AuditedActionsTest {
             }
         }
         throw new AssertionError("the request was not recorded");
+    }
+
+    @Test
+    void theOrderOfKeysIsNotCountedAsAValue() {
+        String order = "{\"path\":\"orders/prod/" + LayerPath.KEY_ORDER + "\",\"value\":[\"pool\",\"host\"]}";
+        enforced.done("POST /v1/config-releases {" + CHANGES.replace("]", "," + order + "]") + "}");
+        assertTrue(lastSentence().startsWith("Changed " + VALUES + " and the order of keys"), this::lastSentence);
     }
 
     /** @param sentence in which $ stands for the id in the response */

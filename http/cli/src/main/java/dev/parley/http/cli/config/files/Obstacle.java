@@ -6,6 +6,7 @@ import dev.parley.http.cli.shared.client.SuggestedStages;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.ValuePaths;
 import dev.parley.store.view.ApplicationSchemas;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -44,7 +45,7 @@ public record Obstacle(String type, String path, SuggestedStages stages) {
     }
 
     public String sentence() {
-        String shown = PlanReport.shown(path);
+        String shown = PlanReport.shown(ValuePaths.label(path));
         return switch (type) {
             case "frozen" -> shown + " is frozen, so this change must wait; parley config freezes shows why";
             case "needs-review" -> shown + " is protected, so this change needs approval; request it with --review";

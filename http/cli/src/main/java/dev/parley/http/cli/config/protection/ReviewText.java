@@ -7,6 +7,7 @@ import dev.parley.http.cli.shared.client.RolloutStates;
 import dev.parley.http.cli.shared.client.Stages;
 import dev.parley.http.cli.shared.client.Targets;
 import dev.parley.http.cli.shared.output.Fields;
+import dev.parley.store.data.ValuePaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,11 +64,13 @@ public final class ReviewText {
             if (isReverted(copy)) {
                 ((ObjectNode) copy).put("state", "reverted");
             }
-            ArrayNode subjects = (ArrayNode) copy.path("paths").deepCopy();
+            ArrayNode subjects = ((ObjectNode) copy).putArray("changes");
+            if (!copy.path("paths").isEmpty()) {
+                subjects.add(paths(copy, 0));
+            }
             copy.path("schemas")
                     .forEach(schema ->
                             subjects.add("schema of " + schema.path("prefix").asString("")));
-            ((ObjectNode) copy).set("changes", subjects);
         }
         return copies;
     }
@@ -76,11 +79,15 @@ public final class ReviewText {
         int omitted = review.path("count").asInt(0) - review.path("paths").size();
         return review.path("id").asString("") + "  " + review.path("state").asString("")
                 + optional("  by ", review.path("author"))
-                + (review.path("paths").isEmpty() ? "" : "  " + Fields.cell(review.path("paths")))
-                + (omitted > 0 ? " and " + omitted + " more" : "")
+                + (review.path("paths").isEmpty() ? "" : "  " + paths(review, omitted))
                 + (review.has("schemas") ? "  schema of " + schemaPrefixes(review) : "")
                 + optional("  ", review.path("comment"))
                 + optional("  roll-out ", review.path("rollout_state"));
+    }
+
+    private static String paths(JsonNode review, int omitted) {
+        return Fields.paths(review.path("paths"))
+                .phrase(values -> String.join(", ", values) + (omitted > 0 ? " and " + omitted + " more" : ""));
     }
 
     private static boolean isReverted(JsonNode review) {
@@ -137,9 +144,7 @@ public final class ReviewText {
         review.path("schemas").forEach(schema -> lines.add("  " + schemaChange(schema)));
         if (!review.has("changes")) {
             lines.add("to see the values, you need the permission read config on "
-                    + Stream.of(
-                                    review.path("paths").isEmpty() ? "" : Fields.cell(review.path("paths")),
-                                    schemaPrefixes(review))
+                    + Stream.of(review.path("paths").isEmpty() ? "" : paths(review, 0), schemaPrefixes(review))
                             .filter(names -> !names.isEmpty())
                             .collect(Collectors.joining(", ")));
         }
@@ -169,7 +174,7 @@ public final class ReviewText {
     }
 
     private static List<String> change(JsonNode change) {
-        String path = change.path("path").asString("");
+        String path = ValuePaths.label(change.path("path").asString(""));
         JsonNode current = change.path("current");
         JsonNode value = change.path("value");
         if (change.path("delete").asBoolean(false)) {

@@ -7,6 +7,7 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.NodeAnswer;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
+import dev.parley.store.data.ValuePaths;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,10 +96,11 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
 
     /** The paths that the change deletes, as far as they are stored. */
     public List<String> deletedPaths() {
-        return entries()
+        List<String> paths = entries()
                 .filter(entry -> entry.path("type").asString("").equals("delete"))
-                .map(entry -> PlanReport.shown(entry.path("path").asString("")))
+                .map(entry -> entry.path("path").asString(""))
                 .toList();
+        return ValuePaths.of(paths).values().stream().map(PlanReport::shown).toList();
     }
 
     private Stream<JsonNode> entries() {
@@ -118,7 +120,7 @@ public record ChangePlan(JsonNode json, PlanEffect effect) {
     }
 
     private static List<String> lines(JsonNode entry) {
-        var values = new ValuePair(entry.path("path").asString(""), entry, "from", "to");
+        var values = new ValuePair(ValuePaths.label(entry.path("path").asString("")), entry, "from", "to");
         return values.lines(
                 entry.has("inherited_from")
                         ? " (from " + entry.path("inherited_from").asString("") + ")"

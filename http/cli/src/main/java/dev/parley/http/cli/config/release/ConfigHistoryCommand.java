@@ -11,6 +11,7 @@ import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.message.Percent;
+import dev.parley.store.data.ValuePaths;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code parley config history}. */
 @Command(
@@ -82,8 +84,17 @@ public final class ConfigHistoryCommand extends AskingCommand {
             columns.add("reverted");
         }
         columns.add("value");
-        print(items, Listing.table(ConfigHistoryCommand::line, columns.toArray(String[]::new)));
+        print(
+                form.isJson()
+                        ? items
+                        : items.stream().map(ConfigHistoryCommand::labeled).toList(),
+                Listing.table(ConfigHistoryCommand::line, columns.toArray(String[]::new)));
         application.ifPresent(name -> noteUnchanged(name, items));
+    }
+
+    private static JsonNode labeled(JsonNode item) {
+        return ((ObjectNode) item.deepCopy())
+                .put("path", ValuePaths.label(item.path("path").asString("")));
     }
 
     /** A mistyped name still has the history of the layers that it would inherit, which looks like a complete answer. */

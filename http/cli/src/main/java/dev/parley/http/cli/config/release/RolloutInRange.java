@@ -1,6 +1,7 @@
 package dev.parley.http.cli.config.release;
 
 import dev.parley.http.cli.config.files.PlanReport;
+import dev.parley.store.data.ValuePaths;
 import java.util.List;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -21,10 +22,13 @@ record RolloutInRange(String id, List<String> paths, boolean isAborted) {
     }
 
     String title() {
-        String shown =
-                paths.stream().limit(PATHS_SHOWN_MAX).map(PlanReport::shown).collect(Collectors.joining(", "));
-        return "roll-out " + id + (paths.isEmpty() ? "" : " of " + shown)
-                + (paths.size() > PATHS_SHOWN_MAX ? " and others" : "");
+        return "roll-out " + id
+                + (paths.isEmpty() ? "" : " of " + ValuePaths.of(paths).phrase(RolloutInRange::first));
+    }
+
+    private static String first(List<String> values) {
+        return values.stream().limit(PATHS_SHOWN_MAX).map(PlanReport::shown).collect(Collectors.joining(", "))
+                + (values.size() > PATHS_SHOWN_MAX ? " and others" : "");
     }
 
     String step() {

@@ -1,5 +1,6 @@
 package dev.parley.http.cli.shared.client;
 
+import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import java.util.ArrayList;
@@ -226,10 +227,10 @@ public final class ChangeOptions {
             return "nothing changes until the review is approved; approvers can read it with: parley config review show "
                     + result(answer);
         }
-        JsonNode paths = answer.path("paths");
-        String subject = paths.size() > 1
-                ? entries(paths.size())
-                : answer.path("path").asString(paths.path(0).asString("the configuration"));
+        String subject = Fields.paths(answer.path("paths"))
+                .phrase(values -> values.size() > 1
+                        ? entries(values.size())
+                        : answer.path("path").asString(values.isEmpty() ? "the configuration" : values.getFirst()));
         return isStaged()
                 ? "started roll-out " + result(answer) + " of " + subject
                         + "; to follow it, run: parley config rollout watch " + result(answer)

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.shared.output;
 
 import dev.parley.store.data.ControlCharacters;
+import dev.parley.store.data.ValuePaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,12 @@ public final class Fields {
             text.add(node.isString() ? visible(node.asString("")) : node.toString());
         }
         return text.length() == 0 ? "-" : text.toString();
+    }
+
+    /** The paths of a change of the configuration, from a list in a node's response. */
+    public static ValuePaths paths(JsonNode list) {
+        return ValuePaths.of(
+                list.valueStream().map(path -> visible(path.asString(""))).toList());
     }
 
     /** Even in a pipe, a field stays on its line. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.cli.CommandTree;
 import dev.parley.http.cli.shared.client.Endpoint;
@@ -157,7 +158,7 @@ final class ConfigFilesCommandTest {
         write("a.yml", "k: 2");
         String all = directory.toString();
 
-        JsonNode applied = RandomValues.json(succeeds("apply", all, "--env", "prod", "--prune", "--json"));
+        JsonNode applied = RandomValues.json(succeeds("apply", all, "--env", "prod,test", "--prune", "--json"));
         assertEquals(
                 "[\"a/dev/\",\"a/prod/\",\"application/prod/\",\"other/\"]",
                 applied.at("/plan/unfilled").toString());
@@ -232,7 +233,7 @@ final class ConfigFilesCommandTest {
     void aSecondFileReachesTheApplication(String base, String name, String text, String merged) throws IOException {
         write("a.yml", base);
         write(name, text);
-        succeeds("apply", directory.toString(), "--env", "prod");
+        succeeds("apply", directory.toString(), "--env", "prod,test");
         assertEquals(merged, server.get("/v1/config-apps/a?profiles=prod").body());
     }
 
@@ -286,7 +287,7 @@ final class ConfigFilesCommandTest {
         JsonNode rollout =
                 RandomValues.json(server.get("/v1/config-rollouts/" + id).body());
         assertEquals(
-                "[\"a/_base/x\",\"a/_base/y\",\"a/_base/~key-order\"]",
+                "[\"a/_base/x\",\"a/_base/y\",\"a/_base/" + KeyOrder.ENTRY + "\"]",
                 rollout.path("paths").toString());
         assertEquals(2, rollout.path("stages").size());
         assertEquals("50%", rollout.at("/stop_when/silent").asString());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.client.ParleyClient;
 import dev.parley.client.PropertyLayers;
+import dev.parley.coordination.config.layer.KeyOrder;
 import dev.parley.coordination.config.layer.LayerStack;
 import dev.parley.coordination.config.layer.LineForms;
 import dev.parley.coordination.config.layer.MergedConfig;
@@ -18,6 +19,8 @@ import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.replica.SingleNode;
+import dev.parley.store.storage.StateView;
+import dev.parley.store.view.ClusterEvents;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +35,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -221,7 +226,7 @@ final class MapOrderTest {
         String second = apply("shop-prod.yml", CLOSED_FIRST);
         assertEquals(List.of("/**", "/login"), rules("shop", "prod"));
         assertNotEquals(before, etag());
-        assertTrue(succeeds("config history shop/prod/").contains("shop/prod/~key-order"));
+        assertTrue(succeeds("config history shop/prod/").contains("shop/prod/ (order of keys) = "));
 
         succeeds("config undo " + second);
         assertEquals(List.of("/login", "/**"), rules("shop", "prod"));
@@ -382,20 +387,119 @@ final class MapOrderTest {
         String events =
                 server.get("/v1/config-watch?prefix=shop/&from=1&wait=1s").body();
         assertTrue(events.contains("nginx/root") && !events.contains("key-order"), events);
-        assertTrue(server.get("/v1/config-watch?path=shop/prod/~key-order&from=1&wait=1s")
+        assertTrue(server.get("/v1/config-watch?path=shop/prod/" + KeyOrder.ENTRY + "&from=1&wait=1s")
                 .body()
                 .contains("nginx.root"));
         try (var client = ParleyClient.of("http://127.0.0.1:" + server.port());
                 var binding = client.bind("shop/prod/", Map.class)) {
             assertEquals(Set.of("nginx"), binding.get().keySet());
         }
-        assertEquals(422, server.put("/v1/config/shop/prod/~key-order", "{}").status());
+        assertEquals(
+                422, server.put("/v1/config/shop/prod/" + KeyOrder.ENTRY, "{}").status());
 
         server.delete("/v1/config/shop/prod/nginx/root");
         server.delete("/v1/config/shop/prod/nginx/index");
         assertTrue(server.get("/v1/config-apps").json().path("applications").isEmpty());
         assertTrue(
                 server.get("/spring/shop/prod").json().path("propertySources").isEmpty());
+    }
+
+    @Test
+    void peopleReadOfValuesAndTheOrderOfKeys() throws IOException {
+        try (var node = new ProtectedNode(directory)) {
+            String file = file("shop-test.yml", "b: 1\na: 2");
+            String id = node.output("dev", "config apply --review " + file);
+            String values = "shop/test/a, shop/test/b and the order of keys";
+            List<String> texts = new ArrayList<>();
+            BiConsumer<String, String> shows = (line, expected) -> {
+                texts.add(node.output("admin", line));
+                assertTrue(texts.getLast().contains(expected), texts::getLast);
+            };
+            shows.accept("config review list", values);
+            shows.accept("config review list --output table", values);
+            shows.accept("config review show " + id, "+ shop/test/ (order of keys)  [");
+            node.output("lead", "config review approve " + id);
+            shows.accept("config history shop/", "shop/test/ (order of keys) = [");
+
+            node.runAtTerminal("admin", "config apply --stage 1:1h " + file("shop-test.yml", "b: 3\nc: 4\na: 2"), "")
+                    .assertFails(0, "of 2 entries and the order of keys;");
+            shows.accept("config rollout list", "shop/test/b shop/test/c and the order of keys");
+            shows.accept("config rollout list --output table", "shop/test/b, shop/test/c and the order of keys");
+            assertFalse(texts.toString().contains("key-order"), texts::toString);
+        }
+    }
+
+    @Test
+    void eventsCountOnlyValues() throws IOException {
+        apply("shop-test.yml", OPEN_FIRST);
+        succeeds("config apply --stage 1:1h " + file("shop-test.yml", CLOSED_FIRST));
+        succeeds("config apply --stage 1:1h " + file("shop-prod.yml", "b: 1\na: 2"));
+
+        try (StateView view = server.node().replica().view().orElseThrow()) {
+            assertEquals(
+                    List.of(List.of("", "0", "shop/test/"), List.of("shop/prod/a shop/prod/b", "2", "shop/prod/")),
+                    ClusterEvents.from(view, 0).stream()
+                            .filter(event -> event.name().equals("rollout_started"))
+                            .map(event -> event.data().stream()
+                                    .filter(field -> Set.of("paths", "count", "key_order")
+                                            .contains(field.name()))
+                                    .map(ClusterEvents.Field::value)
+                                    .toList())
+                            .toList());
+        }
+    }
+
+    @Test
+    void anEditedTextGivesItsOrderToTheMapsInWhichAKeyMoves() {
+        for (String path : List.of("db/pool", "db/url", "web/a", "web/b", "x.a", "x.b")) {
+            server.put("/v1/config/shop/prod/" + path, "1");
+        }
+        server.put("/v1/config/shop/_base/web/c", "1");
+
+        edit("", "db/url", "db/pool", "web/a", "web/b", "x.b", "x.a");
+        assertEquals(List.of("web.a", "web.b", "web.c", "db.url", "db.pool", "x.b", "x.a"), servedNames());
+
+        edit("{\"path\":\"shop/prod/db/tls\",\"value\":1}", "db/url", "db/tls", "db/pool");
+        assertEquals(List.of("web.a", "web.b", "web.c", "db.url", "db.tls", "db.pool", "x.b", "x.a"), servedNames());
+        assertFalse(planOfEdit("", "db/url", "db/tls", "unknown").has("release"));
+    }
+
+    private List<String> servedNames() {
+        return List.copyOf(
+                server.get("/v1/config-apps/shop?profiles=prod").json().propertyNames());
+    }
+
+    private JsonNode planOfEdit(String changes, String... order) {
+        String paths =
+                Stream.of(order).map(path -> "\"shop/prod/" + path + "\"").collect(Collectors.joining(","));
+        var plan = server.post(
+                "/v1/config-plans", "{\"edit\":{\"changes\":[%s],\"order\":[%s]}}".formatted(changes, paths));
+        assertEquals(200, plan.status(), plan::body);
+        return plan.json();
+    }
+
+    private void edit(String changes, String... order) {
+        var release = server.post(
+                "/v1/config-releases",
+                planOfEdit(changes, order).path("release").toString());
+        assertEquals(2, release.status() / 100, release::body);
+    }
+
+    @Test
+    void anOlderValueIsNeverTakenForTheOrder() throws IOException {
+        try (SingleNode node = SingleNode.atLevel(EntryCodec.LEVEL_OF_INTENDED_CONFIG - 1);
+                TestServer upgraded = TestServer.start(node.replica(), TestServer.KEYS)) {
+            assertEquals(
+                    2,
+                    upgraded.put("/v1/config/shop/_base/~key-order", "[\"a\"]").status() / 100);
+            node.useNewestFormat();
+
+            run(upgraded, "config apply " + file("shop.yml", "b: 1\na: 2")).output();
+
+            assertEquals(
+                    "{\"b\":1,\"a\":2,\"~key-order\":[\"a\"]}",
+                    upgraded.get("/v1/config-apps/shop").body());
+        }
     }
 
     @Test
@@ -421,9 +525,11 @@ final class MapOrderTest {
             assertEquals(
                     "{\"rules./**\":\"closed\",\"rules./login\":\"open\"}",
                     older.get("/v1/config-apps/shop").body());
-            assertEquals(404, older.get("/v1/config/shop/_base/~key-order").status());
             assertEquals(
-                    422, older.put("/v1/config/shop/_base/~key-order", "[]").status());
+                    404, older.get("/v1/config/shop/_base/" + KeyOrder.ENTRY).status());
+            assertEquals(
+                    422,
+                    older.put("/v1/config/shop/_base/" + KeyOrder.ENTRY, "[]").status());
             try (CommandRun requested = run(older, "config apply --order " + file("shop.yml", OPEN_FIRST))) {
                 requested.assertFails(1, "after all nodes have been upgraded");
             }

@@ -3,6 +3,7 @@ package dev.parley.http.api.cluster.event;
 import dev.parley.coordination.event.Event;
 import dev.parley.http.message.Numbers;
 import dev.parley.store.data.Texts;
+import dev.parley.store.data.ValuePaths;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -172,7 +173,15 @@ public final class EventSentences {
     }
 
     private static String paths(Event event) {
-        List<String> words = List.of(event.field("paths").split(" ", -1));
+        return new ValuePaths(words(event.field("paths")), words(event.field("key_order")))
+                .phrase(words -> values(event, words));
+    }
+
+    private static List<String> words(String field) {
+        return field.isEmpty() ? List.of() : List.of(field.split(" ", -1));
+    }
+
+    private static String values(Event event, List<String> words) {
         long count = Numbers.parse(event.field("count")).orElse((long) words.size());
         if (words.size() > count) {
             return event.field("paths"); // a path contains a space, so the list cannot be split

@@ -37,10 +37,11 @@ final class EventSentencesTest {
     }
 
     private static String change(String count, String paths, String author, String comment) {
-        List<ClusterEvents.Field> data = Map.of(
-                        "revision", "7", "count", count, "paths", paths, "author", author, "comment", comment)
-                .entrySet()
-                .stream()
+        return change(Map.of("revision", "7", "count", count, "paths", paths, "author", author, "comment", comment));
+    }
+
+    private static String change(Map<String, String> fields) {
+        List<ClusterEvents.Field> data = fields.entrySet().stream()
                 .map(field -> new ClusterEvents.Field(field.getKey(), field.getValue()))
                 .toList();
         return EventSentences.of(
@@ -53,6 +54,16 @@ final class EventSentencesTest {
         assertEquals(
                 "Revision 7 by ci changed a, b, c, d, e and 25 other paths (“$1.50 at 10:30, {author}”).",
                 change("30", "a b c d e f", "ci", "$1.50 at 10:30, {author}"));
+    }
+
+    @Test
+    void theOrderOfKeysIsNamedApartFromTheValues() {
+        assertEquals(
+                "Revision 7 changed a/b/c and the order of keys.",
+                change(Map.of("revision", "7", "count", "1", "paths", "a/b/c", "key_order", "a/b/")));
+        assertEquals(
+                "Revision 7 changed the order of keys under a/b/.",
+                change(Map.of("revision", "7", "count", "0", "paths", "", "key_order", "a/b/")));
     }
 
     @Test
