@@ -1,6 +1,7 @@
 package dev.parley.store.command;
 
 import dev.parley.store.data.Bounds;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import java.util.List;
 
@@ -22,6 +23,27 @@ public sealed interface ComputedChange extends Command.ClientCommand {
     /** The end of the change also ends a reservation of the sending node, which saves the next change a round through the log. */
     @StoredAs(236)
     record UnderReservation(long number, Command.ClientCommand command) implements ComputedChange {}
+
+    /**
+     * The change is void if a name that may be confused with one of its new names is committed after the revision.
+     *
+     * @param names pairs of 64-bit hashes, as {@link dev.parley.store.config.RecentNames} describes them
+     */
+    @StoredAs(237)
+    record WithNewNames(Bytes names, long revision, Command.ClientCommand command) implements ComputedChange {
+        public static final int PAIR_BYTES = 2 * Long.BYTES;
+        public static final int PAIRS_MAX = 256;
+
+        public WithNewNames {
+            Bounds.size("names", names, PAIRS_MAX * PAIR_BYTES);
+            Bounds.notNegative("revision", revision);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return Math.max(EntryCodec.LEVEL_OF_INTENDED_CONFIG, command.sinceLevel());
+        }
+    }
 
     @Override
     default Command unconditional() {

@@ -113,7 +113,7 @@ public final class EntryCodec {
     public static final int LEVEL_OF_UNOWNED_LEASES = 25;
     // What was withdrawn stops working, and a command keeps or destroys only what its author meant.
     public static final int LEVEL_OF_SAFE_DEFAULTS = 26;
-    // Layers store the order of their keys, and new schemas have strict rules.
+    // Layers store the order of their keys, new schemas have strict rules, and commits guard new names.
     public static final int LEVEL_OF_INTENDED_CONFIG = 27;
 
     private static final int OPEN = 1;

@@ -54,6 +54,9 @@ import java.util.HexFormat;
  *   pending                     8 each: the proposals that are not decided, oldest first
  *   votes/ proposal             votes on one of them
  *   compared/ proposal          the scope from which one of them was computed, see {@link dev.parley.store.config.CommitGuard}
+ *   new-names/ proposal         the names that one of them introduces, see {@link dev.parley.store.config.RecentNames}
+ *   name-page/ number           the names that recent commits have introduced
+ *   newest-name-page            8 number of the last of these pages
  *   reservations                the order of conflicting changes, see {@link dev.parley.store.config.ChangeReservation}
  *   proposals                   8 count of proposals remembered
  *   proposals-from              8 id below which no proposal is remembered
@@ -172,6 +175,9 @@ public final class SystemKeys {
     public static final Bytes PENDING = Bytes.utf8("pending");
     public static final Bytes VOTES = Bytes.utf8("votes/");
     public static final Bytes COMPARED = Bytes.utf8("compared/");
+    public static final Bytes NEW_NAMES = Bytes.utf8("new-names/");
+    public static final Bytes NAME_PAGES = Bytes.utf8("name-page/");
+    public static final Bytes NEWEST_NAME_PAGE = Bytes.utf8("newest-name-page");
     public static final Bytes RESERVATIONS = Bytes.utf8("reservations");
     public static final Bytes PROPOSAL_COUNT = Bytes.utf8("proposals");
     public static final Bytes PROPOSALS_FROM = Bytes.utf8("proposals-from");
@@ -342,6 +348,14 @@ public final class SystemKeys {
 
     public static Bytes compared(long proposal) {
         return numbered(COMPARED, proposal);
+    }
+
+    public static Bytes newNames(long proposal) {
+        return numbered(NEW_NAMES, proposal);
+    }
+
+    public static Bytes namePage(long number) {
+        return numbered(NAME_PAGES, number);
     }
 
     public static Bytes votes(long proposal) {

@@ -7,8 +7,10 @@ import dev.parley.store.command.ReservationCommand;
 import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.config.ChangeReservation;
 import dev.parley.store.config.CommitGuard;
+import dev.parley.store.config.RecentNames;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ConfigProposal;
@@ -20,7 +22,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Keeps the reservation and the compared scope of a {@link ComputedChange} until that change has ended. */
+/** Keeps the reservation, the compared scope and the new names of a {@link ComputedChange} until that change has ended. */
 final class ComputedChangeHandler {
     private ComputedChangeHandler() {}
 
@@ -50,6 +52,7 @@ final class ComputedChangeHandler {
     static Outcome decide(BatchContext run, ComputedChange change, Supplier<Outcome> enclosed) {
         return switch (change) {
             case ComputedChange.ComparedWith compared -> applyCompared(run, compared, enclosed);
+            case ComputedChange.WithNewNames named -> applyNamed(run, named, enclosed);
             case ComputedChange.UnderReservation reserved ->
                 applyReserved(run, numbered(run, reserved.number()), enclosed);
         };
@@ -64,6 +67,20 @@ final class ComputedChangeHandler {
             var scope = new BinaryWriter(64);
             compared.scope().writeTo(scope);
             run.map().putCell(SystemKeys.compared(id), scope.toBytes());
+        }
+        return outcome;
+    }
+
+    private static Outcome applyNamed(BatchContext run, ComputedChange.WithNewNames named, Supplier<Outcome> enclosed) {
+        Outcome outcome =
+                RecentNames.refusal(run.map(), named.names(), named.revision()).orElseGet(enclosed);
+        if (outcome instanceof Outcome.Proposed(long id)) {
+            if (isPending(run, id)) {
+                run.map().putCell(SystemKeys.newNames(id), named.names());
+            } else {
+                // The proposer's own vote was enough.
+                RecentNames.recordCommit(run.map(), named.names(), run.revision());
+            }
         }
         return outcome;
     }
@@ -83,12 +100,17 @@ final class ComputedChangeHandler {
         return outcome;
     }
 
-    /** Refuses the commit of a proposal whose compared scope has changed during the vote. */
+    /** Refuses the commit of a proposal whose compared scope has changed during the vote, or whose new names have got a rival. */
     static Optional<Outcome> commitRefusal(BatchContext run, long proposal) {
         return run.map()
                 .cell(SystemKeys.compared(proposal))
                 .flatMap(scope -> CommitGuard.comparisonRefusal(
-                        run.map(), run.revision(), ConfigScope.read(new BinaryReader(scope)), proposal));
+                        run.map(), run.revision(), ConfigScope.read(new BinaryReader(scope)), proposal))
+                .or(() -> newNames(run, proposal).flatMap(names -> RecentNames.refusal(run.map(), names, proposal)));
+    }
+
+    private static Optional<Bytes> newNames(BatchContext run, long proposal) {
+        return run.map().cell(SystemKeys.newNames(proposal));
     }
 
     /** An overtaken change keeps its reservation. Otherwise a change that started just before each new reservation could always win. */
@@ -96,6 +118,12 @@ final class ComputedChangeHandler {
         if (run.map().cell(SystemKeys.compared(ended.id())).isPresent()) {
             run.map().removeCell(SystemKeys.compared(ended.id()));
         }
+        newNames(run, ended.id()).ifPresent(names -> {
+            run.map().removeCell(SystemKeys.newNames(ended.id()));
+            if (ended.verdict() instanceof ConfigProposal.Verdict.Committed(long revision)) {
+                RecentNames.recordCommit(run.map(), names, revision);
+            }
+        });
         if (!(ended.verdict() instanceof ConfigProposal.Verdict.Refused(Outcome why) && CommitGuard.isOvertaken(why))) {
             cancel(run, reservation -> reservation.proposal() == ended.id());
         }

@@ -232,6 +232,7 @@ final class CommandTour {
         run(ConfigProposalFixtures.ifUnchanged("billing/", before, put("billing/prod/pool", "2")));
         run(new ConfigCommand.ProposeRollback(checked("billing/prod/pool"), before));
         run(new ComputedChange.ComparedWith(scope, script.revision(), checked("billing/prod/a")));
+        run(new ComputedChange.WithNewNames(Bytes.wrap(new byte[32]), script.revision(), checked("billing/prod/b")));
         run(new ReservationCommand.ReserveTurn(1, List.of("billing"), List.of("billing"), 1_000, 1_000));
         run(new ComputedChange.UnderReservation(1, new ConfigCommand.KeepConfig()));
         run(new ReservationCommand.CancelReservation(1));

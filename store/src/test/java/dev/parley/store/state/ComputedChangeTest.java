@@ -19,12 +19,14 @@ import dev.parley.store.command.ReservationCommand;
 import dev.parley.store.config.ChangeFootprint;
 import dev.parley.store.config.ChangeReservation;
 import dev.parley.store.config.CommitGuard;
+import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.ClusterClock;
 import dev.parley.store.view.ConfigProposal.Verdict;
 import dev.parley.store.view.ConfigProposals;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -78,6 +80,19 @@ final class ComputedChangeTest {
                         : verdict instanceof Verdict.Committed,
                 verdict::toString);
         assertEquals(Optional.empty(), script.map.cell(SystemKeys.compared(pending)));
+        assertEquals(Optional.empty(), script.map.cell(SystemKeys.newNames(pending)));
+    }
+
+    /** @param pairs groups and names in turn */
+    private Command named(String path, long... pairs) {
+        var names = new BinaryWriter(64);
+        LongStream.of(pairs).forEach(names::i64);
+        return new ComputedChange.WithNewNames(names.toBytes(), script.revision(), checked(put(path, "1")));
+    }
+
+    /** Commits as many pairs as fill a page, in groups that no test uses. */
+    private void fillPage() {
+        vote(propose(named("c/x", LongStream.range(1_000, 1_128).toArray())));
     }
 
     private void attachSchema(String prefix) {
@@ -101,6 +116,41 @@ final class ComputedChangeTest {
     void onlyASchemaThatCanCoverTheValueOvertakesIt(String prefix, boolean overtakes) {
         startAtLevel(EntryCodec.LEVEL_OF_SERIAL_CHANGES);
         assertOvertaken(overtakes, checked(put("a/prod/DB_POOL", "1")), () -> attachSchema(prefix));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 8, true", "2, 7, false", "3, 8, false"})
+    void onlyAnotherNameInOneOfItsGroupsOvertakesANewName(long group, long name, boolean overtakes) {
+        startAtLevel(EntryCodec.LEVEL_OF_INTENDED_CONFIG);
+        vote(propose(named("a/earlier", 1, 9)));
+        assertOvertaken(overtakes, named("a/x", 1, 7, 2, 7), () -> {
+            vote(propose(named("b/x", group, name)));
+            fillPage();
+            fillPage();
+        });
+    }
+
+    @Test
+    void aNameThatWasNotCommittedOvertakesNothing() {
+        startAtLevel(EntryCodec.LEVEL_OF_INTENDED_CONFIG);
+        assertOvertaken(
+                false,
+                named("a/x", 1, 7),
+                () -> script.run(new ConfigCommand.AbortProposal(propose(named("b/x", 1, 8)))));
+    }
+
+    @Test
+    void onlyTheLatestNamesAreKept() {
+        startAtLevel(EntryCodec.LEVEL_OF_INTENDED_CONFIG);
+        Command slow = named("a/x", 1, 7);
+        for (int page = 0; page < 260; page++) {
+            fillPage();
+        }
+        List<Bytes> pages = new ArrayList<>();
+        script.map.cells(SystemKeys.NAME_PAGES, (name, content) -> pages.add(name));
+
+        assertEquals(256, pages.size());
+        assertInstanceOf(Verdict.Committed.class, vote(propose(slow)));
     }
 
     @Test

@@ -69,7 +69,7 @@ final class StoredRecordsTest {
             chat.ChatHistory.cellOf chat.ChatJournal.frame chat.ChatMessage.encode chat.Erasure.encode chat.MessageKeys.of
             chat.RoomState.encode chat.KeyIndex.entryOf chat.KeyIndex.versionOf backup.continuous.ChatSegmentPage.encode
             config.ArchiveSeries.store config.ChangeReservation.replaceAll config.ConfigArchive.store config.ConfigArchive$Surplus.encode
-            config.ConfigHistoryItem$RolloutStep.encode config.ConfigHistoryItem$Write.encode
+            config.ConfigHistoryItem$RolloutStep.encode config.ConfigHistoryItem$Write.encode config.RecentNames.appended
             data.LedgerEntry.content data.LockName.grantKey data.RevisionRecord.encode data.SystemKeys.putNumber data.VersionCodec.encode
             proof.HashingStateMap$ProofState.encode proof.HistoryChain.encode proof.RevisionGap.put
             rollout.PathTrail.encode rollout.Pick.store rollout.QueryVerdict.encode
