@@ -129,6 +129,7 @@ public record ConfigChanges(
     /** Checks the permissions, the doubts and the individual values of a change that is submitted for review. */
     public Validated validate(ChangeContext context, Release release) {
         requireRights(context, Verb.WRITE, release.request());
+        requireSchemaRights(context, release.request());
         Validated validated;
         try (StateSnapshot read = context.readNewest()) {
             Inspection inspection = Inspection.of(this, context, read, release, Occasion.WRITE);
@@ -140,7 +141,6 @@ public record ConfigChanges(
                     inspection.checked().warnings());
         }
         requireValid(context, validated.request());
-        requireSchemaRights(context, validated.request());
         return validated;
     }
 

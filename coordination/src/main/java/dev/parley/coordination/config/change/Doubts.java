@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A write is checked on the snapshot whose revision its command names, and again if it is overtaken. The result stays true until the
  * commit only as far as {@code CommitGuard} watches what the check has read, see {@link ChangeFootprint}, or as far as
- * {@link Inspection#guardedRequest} makes it a condition of the proposal.
+ * {@link Inspection#guardedRequest} and {@link Inspection#guardingNames} make it a condition of the proposal.
  */
 public final class Doubts {
     private static final Logger LOG = LoggerFactory.getLogger(Doubts.class);
@@ -25,6 +25,7 @@ public final class Doubts {
     /** @throws RefusedChange for the first doubt that the context does not allow */
     static void check(ChangeContext context, StateSnapshot read, Inspection inspection, SealingKeys keys) {
         Release release = inspection.release();
+        unlessAllowed(context, Doubt.INEFFECTIVE_RULE, () -> NewSchemas.check(context, read, release));
         unlessAllowed(context, Doubt.WOULD_UNSEAL, () -> UnsealGuard.check(read, release.changes()));
         for (Slip slip : inspection.slips()) {
             Doubt doubt = doubtAbout(slip);

@@ -14,16 +14,21 @@ import dev.parley.coordination.json.StrictJson;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
+import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.Precondition;
+import dev.parley.store.command.ComputedChange;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.UnchangedSince;
+import dev.parley.store.config.RecentNames;
 import dev.parley.store.config.UnchangedCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.Limits;
+import dev.parley.store.view.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +42,15 @@ import java.util.stream.Stream;
  *
  * @param dependencies the prefixes below which another change could give the release a slip
  * @param derived the paths on whose stored values the completed release rests
+ * @param newNames the names that a concurrent change must not introduce in another spelling, see {@link RecentNames}
  */
 record Inspection(
         Release release,
         ResultWarnings.Checked checked,
         List<Slip> slips,
         List<String> dependencies,
-        List<String> derived) {
+        List<String> derived,
+        Bytes newNames) {
     /** @throws RefusedChange if the completed release is too large, or if its precondition fails */
     static Inspection of(
             ConfigChanges rules, ChangeContext context, StateSnapshot read, Release requested, Occasion occasion) {
@@ -77,7 +84,13 @@ record Inspection(
                 }
             }
         }
-        return new Inspection(found.release, checked, slips, found.dependencies, found.derived);
+        return new Inspection(
+                NewSchemas.asStored(read, found.release),
+                checked,
+                slips,
+                found.dependencies,
+                found.derived,
+                found.newNames);
     }
 
     private static boolean isRead(LiveInstances readers, String path) {
@@ -102,7 +115,8 @@ record Inspection(
                         plain.checked(),
                         plain.result().slips(),
                         plain.result().dependencies(),
-                        List.of());
+                        List.of(),
+                        plain.result().newNames());
             }
         }
         CompletedChanges completion = check.complete(read, withSpellings);
@@ -123,7 +137,12 @@ record Inspection(
         List<Slip> slips = Stream.concat(completion.slips().stream(), completed.result().slips().stream())
                 .toList();
         return new Inspection(
-                release, completed.checked(), slips, completed.result().dependencies(), derived);
+                release,
+                completed.checked(),
+                slips,
+                completed.result().dependencies(),
+                derived,
+                completed.result().newNames());
     }
 
     /** The layers in which a release names elements of lists that the node may have to edit. */
@@ -187,6 +206,13 @@ record Inspection(
         }
         throw RefusedChange.of(
                 Flaw.TOO_LARGE, "/changes", "The release edits lists or objects in too many layers. Split it.");
+    }
+
+    /** Makes the command depend on the new names. Nodes of version 1.5 could not read that, and they check no names themselves. */
+    Command guardingNames(StateSnapshot read, Command command) {
+        return newNames.size() == 0 || ClusterState.formatLevel(read.view()) < EntryCodec.LEVEL_OF_INTENDED_CONFIG
+                ? command
+                : new ComputedChange.WithNewNames(newNames, read.revision(), (Command.ClientCommand) command);
     }
 
     /** Whether the outcome is owed to what {@link #guardedRequest} has added, so that the release is to be inspected again. */

@@ -90,22 +90,34 @@ public final class NewSchemas {
      * @throws RefusedChange if the schema is doubtful
      */
     static Bytes admit(ChangeContext context, StateSnapshot read, Key prefix, Bytes schema) {
-        Optional<Bytes> stored = read.get(Keyspace.CONFIG_SCHEMA, prefix).map(Version.Live::value);
-        var sent = new Sent(prefix, schema, stored, context.envelope().bringsBack());
-        doubt(context, read, sent, () -> SchemaDepth.ofPrefix(context, read, prefix, sent.json()));
+        Sent sent = sentFor(context, read, prefix, schema);
+        Doubts.unlessAllowed(
+                context,
+                Doubt.INEFFECTIVE_RULE,
+                () -> sent.requireEffective(() -> SchemaDepth.ofPrefix(context, read, prefix, sent.json())));
         return sent.toStore(read);
     }
 
-    /** The same for the edits of a review. */
+    private static Sent sentFor(ChangeContext context, StateSnapshot read, Key prefix, Bytes schema) {
+        Optional<Bytes> stored = read.get(Keyspace.CONFIG_SCHEMA, prefix).map(Version.Live::value);
+        return new Sent(prefix, schema, stored, context.envelope().bringsBack());
+    }
+
+    /** The same for the edits of a review. A repeated request gets its first response, even if it is doubtful by now. */
     public static List<SchemaEdit> admit(ChangeContext context, List<SchemaEdit> edits) {
         if (edits.isEmpty()) {
             return edits;
         }
         try (StateSnapshot read = context.readNewest()) {
+            boolean isRepeated = context.isRepeated(read);
             List<SchemaEdit> admitted = edits.stream()
                     .map(edit -> new SchemaEdit(
                             edit.prefix(),
-                            edit.json().map(json -> admit(context, read, edit.prefix(), json)),
+                            edit.json()
+                                    .map(json -> isRepeated
+                                            ? sentFor(context, read, edit.prefix(), json)
+                                                    .toStore(read)
+                                            : admit(context, read, edit.prefix(), json)),
                             edit.isForced()))
                     .toList();
             requireFits(admitted.stream().map(SchemaEdit::json));
@@ -113,44 +125,30 @@ public final class NewSchemas {
         }
     }
 
-    /**
-     * The same for the schemas of services among the changes of a release. This precedes the check of the permissions, so it doubts only
-     * what the requester may read.
-     */
-    static List<ConfigChange> admit(ChangeContext context, List<ConfigChange> changes, boolean bringsBack) {
-        List<ConfigChange> schemas = changes.stream()
-                .filter(change -> ApplicationSchemas.describedBy(change.path()).isPresent())
-                .toList();
-        if (schemas.stream().allMatch(change -> change.json().isEmpty())) {
-            return changes;
-        }
-        Map<Key, Bytes> texts = new HashMap<>();
-        try (StateSnapshot read = context.readNewest()) {
-            for (Sent sent : sentIn(read, schemas, bringsBack)) {
+    /** Refuses a doubtful schema of a service. The verdict depends on the stored schema, so one that the requester may not read passes. */
+    static void check(ChangeContext context, StateSnapshot read, Release release) {
+        for (Sent sent : sentIn(read, release)) {
+            if (context.mayRead(sent.path())) {
                 String service = ApplicationSchemas.describedBy(sent.path()).orElseThrow();
-                if (context.mayRead(sent.path())) {
-                    doubt(
-                            context,
-                            read,
-                            sent,
-                            () -> SchemaDepth.ofService(context, read, service, sent.json(), changes));
-                }
-                texts.put(sent.path(), sent.toStore(read));
+                sent.requireEffective(
+                        () -> SchemaDepth.ofService(context, read, service, sent.json(), release.changes()));
             }
         }
-        List<ConfigChange> admitted = changes.stream()
+    }
+
+    /** The release with the texts to store for the schemas of services. */
+    static Release asStored(StateSnapshot read, Release release) {
+        Map<Key, Bytes> texts = new HashMap<>();
+        sentIn(read, release).forEach(sent -> texts.put(sent.path(), sent.toStore(read)));
+        if (texts.isEmpty()) {
+            return release;
+        }
+        List<ConfigChange> stored = release.changes().stream()
                 .map(change -> new ConfigChange(
                         change.path(), change.json().map(json -> texts.getOrDefault(change.path(), json))))
                 .toList();
-        requireFits(admitted.stream().map(ConfigChange::json));
-        return admitted;
-    }
-
-    private static void doubt(
-            ChangeContext context, StateSnapshot read, Sent sent, Supplier<Optional<String>> wrongDepth) {
-        if (!context.isRepeated(read)) {
-            Doubts.unlessAllowed(context, Doubt.INEFFECTIVE_RULE, () -> sent.requireEffective(wrongDepth));
-        }
+        requireFits(stored.stream().map(ConfigChange::json));
+        return release.with(stored, release.request().precondition());
     }
 
     private static void requireFits(Stream<Optional<Bytes>> texts) {
@@ -162,7 +160,15 @@ public final class NewSchemas {
         }
     }
 
-    private static List<Sent> sentIn(StateSnapshot read, List<ConfigChange> schemas, boolean bringsBack) {
+    private static List<Sent> sentIn(StateSnapshot read, Release release) {
+        List<ConfigChange> schemas = release.changes().stream()
+                .filter(change -> ApplicationSchemas.describedBy(change.path()).isPresent())
+                .toList();
+        if (schemas.isEmpty()) {
+            return List.of();
+        }
+        boolean bringsBack =
+                release.bringsBack() || release.request().restores().isPresent();
         // The release that the plan of a rename returns does not say so, but it deletes the schema at its former path.
         Optional<Bytes> moved = schemas.stream()
                 .filter(change -> change.json().isEmpty())

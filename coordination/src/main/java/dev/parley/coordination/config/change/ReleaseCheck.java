@@ -31,12 +31,12 @@ final class ReleaseCheck {
 
     /** @throws RefusedChange if the change is doubtful or invalid */
     Command command(StateSnapshot read, Release release) {
+        ConfigChanges.requireSchemaRights(context, release.request());
         Inspection inspection = Inspection.of(changes, context, read, release, Occasion.WRITE);
         Doubts.check(context, read, inspection, changes.censuses().keys());
         ConfigProposer.Request change = inspection.guardedRequest(context, read);
         warnings = inspection.checked().warnings();
         changes.requireValid(context, change);
-        ConfigChanges.requireSchemaRights(context, change);
         census = changes.censuses().take(context, read, change);
         TargetList.requireKnown(context, census, release.untried());
         changes.applications()
@@ -48,7 +48,8 @@ final class ReleaseCheck {
                         checked.equals(change.changes()) ? checkedAt : OptionalLong.empty());
         checked = change.changes();
         checkedAt = OptionalLong.of(read.revision());
-        return context.withEmergency(ChangeCensus.attach(census, release.untried(), proposal(read, change)));
+        return inspection.guardingNames(
+                read, context.withEmergency(ChangeCensus.attach(census, release.untried(), proposal(read, change))));
     }
 
     private Command proposal(StateSnapshot read, ConfigProposer.Request change) {

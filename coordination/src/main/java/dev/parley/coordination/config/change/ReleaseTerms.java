@@ -65,13 +65,13 @@ public record ReleaseTerms(
         return new ReleaseTerms(quorum, appliedBy, precondition, comment, unchanged, staging, restores, origin);
     }
 
-    /** @throws RefusedChange if the changes cannot be one release, if a roll-out has no stages, or if a schema is doubtful */
+    /** @throws RefusedChange if the changes cannot be one release, or if a roll-out has no stages */
     public Release release(ChangeContext context, List<ConfigChange> changes) {
         requireFits(changes);
         Optional<RolloutPlan> plan = staging.map(stages -> stages.plan(context, changes));
         requireRepeatable(changes.size(), plan);
         var request = new ConfigProposer.Request(
-                NewSchemas.admit(context, changes, source == ChangeSource.STORED || restores.isPresent()),
+                changes,
                 quorum,
                 appliedBy,
                 precondition,

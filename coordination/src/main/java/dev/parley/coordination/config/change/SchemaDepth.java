@@ -1,8 +1,11 @@
 package dev.parley.coordination.config.change;
 
+import static dev.parley.coordination.config.layer.SettingNames.letters;
+
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.SettingNames;
 import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.config.SchemaScope;
@@ -15,7 +18,6 @@ import dev.parley.store.data.Texts;
 import dev.parley.store.view.ConfigEntry;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -102,7 +104,8 @@ final class SchemaDepth {
                 String name = path.substring(layer.length());
                 spelled.add(letters(name));
                 keysByPath.put(
-                        path, KEYS.splitToStream(name).map(SchemaDepth::letters).toList());
+                        path,
+                        KEYS.splitToStream(name).map(SettingNames::letters).toList());
                 wrappers.add(letters(LayerNames.profileOf(layer)));
             });
         }
@@ -163,11 +166,6 @@ final class SchemaDepth {
     private static boolean beginsAny(String start, NavigableSet<String> names) {
         String next = names.ceiling(start);
         return next != null && next.startsWith(start);
-    }
-
-    /** What all spellings of a name have in common. */
-    private static String letters(String name) {
-        return CharMatcher.anyOf("/._-[]").removeFrom(name).toLowerCase(Locale.ROOT);
     }
 
     private static String pointer(String key) {

@@ -70,6 +70,13 @@ record ChangedLayer(
                                 == ValueType.of(Objects.requireNonNull(value.rightValue())));
     }
 
+    /** The written values whose names their entries did not define before. */
+    Stream<Property> newSettings() {
+        return written.stream()
+                .filter(value -> !formerValues.containsKey(value.name())
+                        || !before.entries().containsKey(value.source().entry()));
+    }
+
     /** Whether the layer gains or loses the name of an element. */
     boolean changesElements() {
         return Sets.symmetricDifference(formerValues.keySet(), newValues.keySet()).stream()

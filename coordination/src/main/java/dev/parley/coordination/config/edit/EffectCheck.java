@@ -7,7 +7,9 @@ import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.Declarations;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.NearMiss;
 import dev.parley.coordination.config.layer.RelatedEntries;
+import dev.parley.coordination.config.layer.SimilarNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.data.Bytes;
@@ -53,9 +55,14 @@ public final class EffectCheck {
     /**
      * @param leavesSpellings whether another spelling of a changed name keeps its value
      * @param dependencies the prefixes below which another change could give this one a slip
+     * @param newNames as {@link NewNames} encodes them; empty if the change only gives existing names new values
      */
     public record Result(
-            List<Slip> slips, List<PlanWarning> warnings, boolean leavesSpellings, List<String> dependencies) {}
+            List<Slip> slips,
+            List<PlanWarning> warnings,
+            boolean leavesSpellings,
+            List<String> dependencies,
+            Bytes newNames) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(EffectCheck.class);
 
@@ -98,6 +105,7 @@ public final class EffectCheck {
     private final TypeChanges types;
     private final Slips slips = new Slips();
     private final Set<String> dependencies = new TreeSet<>();
+    private final NewNames newNames = new NewNames();
     private final MissedServices missed;
     private final Findings newServices = new Findings();
     private int layersMax;
@@ -165,7 +173,8 @@ public final class EffectCheck {
                                 .stream())
                 .flatMap(some -> some)
                 .toList();
-        return new Result(slips.toList(), warnings, checks.leavesSpellings(), List.copyOf(dependencies));
+        return new Result(
+                slips.toList(), warnings, checks.leavesSpellings(), List.copyOf(dependencies), newNames.toPairs());
     }
 
     private void attempt(Runnable step) {
@@ -217,6 +226,7 @@ public final class EffectCheck {
                         missed.checkDeletions(layer);
                         changed.put(prefix, layer);
                         layer.dependencies().forEach(dependencies::add);
+                        layer.newSettings().forEach(newNames::addSetting);
                     }
                 }));
     }
@@ -384,17 +394,19 @@ public final class EffectCheck {
                 existing.addAll(own.prefixes());
             }
         }
-        var names = new SimilarNames(existing, vacated);
-        created.stream().limit(NEW_LAYERS_MAX).forEach(layer -> checkNewLayer(layer, names));
+        var names = SimilarNames.ofLayers(existing);
+        // A rename that corrects a name must not suggest the old one.
+        Predicate<String> remains = layer -> !vacated.contains(layer);
+        created.stream().limit(NEW_LAYERS_MAX).forEach(layer -> checkNewLayer(layer, names, remains));
     }
 
-    private void checkNewLayer(String layer, SimilarNames names) {
+    private void checkNewLayer(String layer, SimilarNames names, Predicate<String> remains) {
         String service = LayerNames.applicationOf(layer);
         String environment = LayerNames.profileOf(layer);
         String path =
                 Objects.requireNonNull(byLayer.get(layer)).getFirst().path().toString();
         String entry = path.substring(layer.length());
-        names.serviceMeantBy(layer).ifPresent(other -> {
+        names.serviceMeantBy(service, remains).ifPresent(other -> {
             // Services such as carts and cards do exist side by side, so only a shared setting makes the mistake
             // certain.
             boolean isCertain = source == ChangeSource.ENTRIES
@@ -410,9 +422,17 @@ public final class EffectCheck {
                 newServices.add(service, " (did you mean " + other + "?)");
             }
         });
+        if (source == ChangeSource.ENTRIES && !names.hasService(service)) {
+            newNames.addService(service);
+        }
         if (source != ChangeSource.STORED) {
-            SimilarNames.rivalsOf(layer).forEach(dependencies::add);
-            names.environmentMeantBy(layer)
+            newNames.addEnvironment(service, environment);
+            Set<String> readers =
+                    service.equals(LayerNames.SHARED) ? names.byService().keySet() : Set.of(service);
+            names.ownEnvironmentMeantBy(readers, environment, remains)
+                    .or(() -> NearMiss.isUsualEnvironment(environment)
+                            ? Optional.empty()
+                            : names.anyEnvironmentMeantBy(environment, remains))
                     .ifPresent(other -> addNewLayer(
                             path,
                             "the environment " + environment + " beside " + other,

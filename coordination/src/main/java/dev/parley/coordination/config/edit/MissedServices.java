@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import dev.parley.coordination.config.layer.JsonEquality;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.MergedConfig;
+import dev.parley.coordination.config.layer.NearMiss;
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.coordination.config.layer.Scalar;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -23,8 +23,6 @@ import java.util.stream.Stream;
  * for a service only if its names or the stored layers suggest that.
  */
 final class MissedServices {
-    private static final Set<String> COMMON_ENVIRONMENTS =
-            Set.of(LayerNames.BASE, "prod", "production", "staging", "stage", "test", "qa", "dev", "development");
     private static final int ENVIRONMENTS_MAX = 32;
     private static final Splitter SEGMENTS = Splitter.on('/').trimResults();
 
@@ -113,8 +111,7 @@ final class MissedServices {
                                 || layers.valueAt(tidy).isPresent());
                 return isSlip ? Optional.of(tidy) : Optional.empty();
             }
-            if (COMMON_ENVIRONMENTS.contains(meant.get().profile())
-                    || exists(meant.get().layer())) {
+            if (isUsual(meant.get().profile()) || exists(meant.get().layer())) {
                 return Optional.of(tidy);
             }
         }
@@ -142,7 +139,7 @@ final class MissedServices {
     /** An object such as {@code shop/limits} may be meant as an entry of its own, beside the layers. */
     private Optional<String> meantByObject(String path, String service, String profile) {
         String layer = LayerNames.prefix(service, profile);
-        if (COMMON_ENVIRONMENTS.contains(profile) || exists(LayerNames.prefix(LayerNames.SHARED, profile))) {
+        if (isUsual(profile) || exists(LayerNames.prefix(LayerNames.SHARED, profile))) {
             // Above the entries of a layer, the path is refused as a conflict.
             return layer.equals(path + "/") && exists(layer) ? Optional.empty() : Optional.of(layer + "<name>");
         }
@@ -161,10 +158,14 @@ final class MissedServices {
     }
 
     private boolean isEnvironment(String service, String profile) {
-        return COMMON_ENVIRONMENTS.contains(profile)
+        return isUsual(profile)
                 || service.equals(LayerNames.SHARED)
                 || hasBase(service)
                 || exists(LayerNames.prefix(LayerNames.SHARED, profile));
+    }
+
+    private static boolean isUsual(String profile) {
+        return profile.equals(LayerNames.BASE) || NearMiss.isUsualEnvironment(profile);
     }
 
     private boolean hasBase(String service) {

@@ -27,21 +27,6 @@ public final class LayerNames {
     public static final String RULE =
             "1 to 128 letters, digits, dots, dashes and underscores, starting with a letter or digit";
 
-    /** Names that are no typing mistake, even if only one team uses them. */
-    public static final Set<String> USUAL_PROFILES = Set.of(
-            "prod",
-            "production",
-            "prd",
-            "live",
-            "staging",
-            "stage",
-            "stg",
-            "test",
-            "testing",
-            "qa",
-            "dev",
-            "development");
-
     private LayerNames() {}
 
     public static boolean isApplication(String name) {
@@ -50,6 +35,11 @@ public final class LayerNames {
 
     public static boolean isProfile(String name) {
         return ProfilePaths.isProfile(name);
+    }
+
+    /** Whether every cluster knows the profile, even without a layer. */
+    public static boolean isBuiltIn(String profile) {
+        return profile.equals(BASE) || profile.equals(DEFAULT);
     }
 
     public static String prefix(String application, String profile) {

@@ -1,5 +1,6 @@
 package dev.parley.coordination.config.layer;
 
+import com.google.common.base.CharMatcher;
 import dev.parley.store.config.Spellings;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -32,6 +33,8 @@ public final class SettingNames {
     /** A variable turns any other character, such as a plus sign or an umlaut, into an underscore. */
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_.\\[\\]-]+");
 
+    private static final CharMatcher SEPARATORS = CharMatcher.anyOf("/._-[]");
+
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^{}:]++)[:}]");
 
     private SettingNames() {}
@@ -43,6 +46,11 @@ public final class SettingNames {
 
     public static boolean areSpellings(String one, String other) {
         return one.equals(other) || isVariableFor(one, other) || isVariableFor(other, one) || haveSameWords(one, other);
+    }
+
+    /** What all spellings of a name or of a path have in common. */
+    public static String letters(String name) {
+        return lower(SEPARATORS.removeFrom(name));
     }
 
     /** Whether two spellings reach a program only as one variable, so that it gets only one of their values. */

@@ -1,12 +1,12 @@
 package dev.parley.coordination.config.read;
 
-import com.google.common.collect.ImmutableSetMultimap;
 import dev.parley.coordination.config.fleet.InstanceDirectory;
 import dev.parley.coordination.config.fleet.LiveInstances;
 import dev.parley.coordination.config.layer.ApplicationSchema;
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.NearMiss;
+import dev.parley.coordination.config.layer.SimilarNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
@@ -23,7 +23,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -33,11 +32,23 @@ import java.util.stream.Stream;
  * Tells a mistyped service or environment from one that is rightly empty. Thread-safe.
  *
  * <p>A name is known if a layer has it in its prefix, even one that is only declared or that a roll-out is creating, if a service's schema
- * lists it, or if instances have used it recently. The cheap evidence comes first, so only a name that would otherwise be refused makes the
+ * lists it, or if instances have used it recently. If an environment resembles one of the reader's own, other services do not make it known.
+ * The cheap evidence comes first, so only a name that would otherwise be refused makes the
  * node ask its peers.
  */
 public final class KnownNames {
-    private static final Set<String> BUILT_IN = Set.of(LayerNames.BASE, LayerNames.DEFAULT);
+    /** @param isWitness selects the services whose roll-outs and instances can show that the name is in use */
+    private record Suspect(UnknownName name, Predicate<String> isWitness) {
+        static Suspect of(boolean isService, String name, Optional<String> meant) {
+            return new Suspect(new UnknownName(isService, name, meant), service -> true);
+        }
+
+        boolean isUsedBy(String service, List<String> environments) {
+            return name.isService()
+                    ? service.equals(name.name())
+                    : environments.contains(name.name()) && isWitness.test(service);
+        }
+    }
 
     private final LayerCatalog catalog = new LayerCatalog();
     private final InstanceDirectory directory;
@@ -73,7 +84,7 @@ public final class KnownNames {
         return firstUnused(view, nearMisses(view, services, environments, List.of(), may), services, readers -> true);
     }
 
-    private Stream<UnknownName> nearMisses(
+    private Stream<Suspect> nearMisses(
             StateView view,
             List<String> services,
             List<String> environments,
@@ -84,26 +95,45 @@ public final class KnownNames {
                         && found.stream().noneMatch(layer -> layer.prefix().startsWith(service + "/")))
                 .toList();
         List<String> emptyEnvironments = environments.stream()
-                .filter(environment -> !BUILT_IN.contains(environment)
+                .filter(environment -> !LayerNames.isBuiltIn(environment)
                         && found.stream().noneMatch(layer -> layer.prefix().endsWith("/" + environment + "/")))
                 .toList();
         if (emptyServices.isEmpty() && emptyEnvironments.isEmpty()) {
             return Stream.empty();
         }
-        return catalog.of(view).stream().flatMap(layers -> {
-            Predicate<String> isReadable = layer -> may.test(toRead(layer));
-            // One team may say prod and another production, so a usual name is compared only with the reader's own
-            // layers.
-            Predicate<String> isOwn = isReadable.and(layer ->
-                    layer.startsWith(LayerNames.SHARED + "/") || services.contains(LayerNames.applicationOf(layer)));
-            Stream<UnknownName> suspects = Stream.concat(
-                    emptyServices.stream().flatMap(name -> withoutLayer(true, name, layers, isReadable).stream()),
-                    emptyEnvironments.stream().flatMap(name -> {
-                        boolean isUsual = LayerNames.USUAL_PROFILES.contains(name);
-                        return withoutLayer(false, name, layers, isUsual ? isOwn : isReadable).stream();
-                    }));
-            return suspects.filter(name -> name.meant().isPresent());
-        });
+        Predicate<String> isReadable = layer -> may.test(toRead(layer));
+        return catalog.of(view).stream()
+                .flatMap(names -> Stream.concat(
+                        emptyServices.stream()
+                                .flatMap(name -> names
+                                        .serviceMeantBy(name, isReadable)
+                                        .map(meant -> Suspect.of(true, name, Optional.of(meant)))
+                                        .stream()),
+                        emptyEnvironments.stream()
+                                .flatMap(name -> nearMiss(names, services, environments, name, isReadable).stream())));
+    }
+
+    /** @param active all environments of the read */
+    private static Optional<Suspect> nearMiss(
+            SimilarNames names,
+            List<String> services,
+            List<String> active,
+            String environment,
+            Predicate<String> isReadable) {
+        List<String> owners = services.stream()
+                .filter(name -> !name.equals(LayerNames.SHARED))
+                .toList();
+        Predicate<String> isOwn = service -> service.equals(LayerNames.SHARED) || owners.contains(service);
+        // A reader that also names the resembling environment misses none of its values.
+        Predicate<String> isMissed = isReadable.and(layer -> !active.contains(LayerNames.profileOf(layer)));
+        // One team may say prod and another production, so a usual name is not compared with those of other services.
+        Predicate<String> isComparable = NearMiss.isUsualEnvironment(environment)
+                ? isReadable.and(layer -> isOwn.test(LayerNames.applicationOf(layer)))
+                : isReadable;
+        return names.ownEnvironmentMeantBy(owners, environment, isMissed)
+                .map(meant -> new Suspect(new UnknownName(false, environment, Optional.of(meant)), isOwn))
+                .or(() -> names.anyEnvironmentMeantBy(environment, isComparable)
+                        .map(meant -> Suspect.of(false, environment, Optional.of(meant))));
     }
 
     /**
@@ -113,39 +143,19 @@ public final class KnownNames {
      */
     public Optional<UnknownName> unknownEnvironment(StateView view, List<String> environments, Predicate<Need> may) {
         boolean readsAll = may.test(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.ALL));
-        return catalog.of(view).flatMap(layers -> {
-            boolean hasNone = BUILT_IN.containsAll(layers.byService().inverse().keySet());
-            Stream<UnknownName> suspects = environments.stream()
-                    .filter(name -> !BUILT_IN.contains(name) && !(hasNone && LayerNames.USUAL_PROFILES.contains(name)))
-                    .flatMap(name -> withoutLayer(false, name, layers, layer -> may.test(toRead(layer))).stream())
-                    .filter(name -> readsAll || name.meant().isPresent());
-            return firstUnused(view, suspects, layers.byService().keySet(), readers -> true);
+        return catalog.of(view).flatMap(names -> {
+            boolean hasNone = names.byService().inverse().keySet().stream().allMatch(LayerNames::isBuiltIn);
+            Stream<Suspect> suspects = environments.stream()
+                    .filter(name -> !names.hasEnvironment(name) && !(hasNone && NearMiss.isUsualEnvironment(name)))
+                    .map(name -> Suspect.of(
+                            false, name, names.anyEnvironmentMeantBy(name, layer -> may.test(toRead(layer)))))
+                    .filter(suspect -> readsAll || suspect.name().meant().isPresent());
+            return firstUnused(view, suspects, names.byService().keySet(), readers -> true);
         });
     }
 
     private static Need toRead(String prefix) {
         return Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix)));
-    }
-
-    /** @param isCandidate selects, by their prefixes, the layers whose names may be suggested */
-    private static Optional<UnknownName> withoutLayer(
-            boolean isService, String name, LayerCatalog.Layers layers, Predicate<String> isCandidate) {
-        ImmutableSetMultimap<String, String> byName =
-                isService ? layers.byService() : layers.byService().inverse();
-        if (byName.containsKey(name)) {
-            return Optional.empty();
-        }
-        NearMiss given = NearMiss.of(name);
-        Optional<String> meant = (isService ? layers.services() : layers.environments())
-                .stream()
-                        .filter(given::resembles)
-                        .map(NearMiss::name)
-                        .filter(known -> byName.get(known).stream()
-                                .map(other ->
-                                        isService ? LayerNames.prefix(known, other) : LayerNames.prefix(other, known))
-                                .anyMatch(isCandidate))
-                        .min(String::compareTo);
-        return Optional.of(new UnknownName(isService, name, meant));
     }
 
     /**
@@ -154,28 +164,31 @@ public final class KnownNames {
      */
     private Optional<UnknownName> firstUnused(
             StateView view,
-            Stream<UnknownName> suspects,
+            Stream<Suspect> suspects,
             Collection<String> services,
             Predicate<LiveInstances> isConclusive) {
-        List<UnknownName> left = suspects.filter(name -> !isInRollout(view, name))
-                .filter(name -> name.isService()
-                        || services.stream().noneMatch(service -> isInSchema(view, service, name.name())))
+        List<Suspect> left = suspects.filter(suspect -> !isInRollout(view, suspect))
+                .filter(suspect -> suspect.name().isService()
+                        || services.stream()
+                                .noneMatch(service ->
+                                        isInSchema(view, service, suspect.name().name())))
                 .toList();
         if (left.isEmpty()) {
             return Optional.empty();
         }
         LiveInstances readers = recentReaders(view);
         return left.stream()
-                .filter(name -> isConclusive.test(readers) && !isRead(readers, name))
+                .filter(suspect -> isConclusive.test(readers) && !isRead(readers, suspect))
+                .map(Suspect::name)
                 .findFirst();
     }
 
-    private static boolean isInRollout(StateView view, UnknownName name) {
+    private static boolean isInRollout(StateView view, Suspect suspect) {
         return Rollouts.underWay(view).stream()
                 .flatMap(id -> Rollouts.find(view, id).stream())
                 .flatMap(rollout -> rollout.paths().stream())
                 .flatMap(path -> LayerPath.of(path).stream())
-                .anyMatch(path -> name.name().equals(name.isService() ? path.application() : path.profile()));
+                .anyMatch(path -> suspect.isUsedBy(path.application(), List.of(path.profile())));
     }
 
     private static boolean isInSchema(StateView view, String service, String environment) {
@@ -191,12 +204,13 @@ public final class KnownNames {
                 .anyMatch(combination -> combination.contains(environment));
     }
 
-    private static boolean isRead(LiveInstances readers, UnknownName name) {
-        return name.isService()
-                ? readers.byApplication().containsKey(name.name())
-                : readers.byApplication().values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(instance -> instance.profiles().contains(name.name()));
+    private static boolean isRead(LiveInstances readers, Suspect suspect) {
+        return readers.byApplication().entrySet().stream()
+                .anyMatch(service -> suspect.isUsedBy(
+                        service.getKey(),
+                        service.getValue().stream()
+                                .flatMap(instance -> instance.profiles().stream())
+                                .toList()));
     }
 
     /** A mistyped fleet starts again and again, so all callers that arrive during one survey of the nodes share the next one. */

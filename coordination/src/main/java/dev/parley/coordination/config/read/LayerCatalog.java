@@ -1,11 +1,10 @@
 package dev.parley.coordination.config.read;
 
 import com.google.common.collect.HashMultimap;
-import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.parley.coordination.config.layer.Declarations;
 import dev.parley.coordination.config.layer.LayerNames;
-import dev.parley.coordination.config.layer.NearMiss;
+import dev.parley.coordination.config.layer.SimilarNames;
 import dev.parley.coordination.config.layer.StoredLayers;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
@@ -26,20 +25,8 @@ import java.util.function.BiConsumer;
  * have changed since are listed again, because many instances start with an empty environment such as {@code kubernetes}. Thread-safe.
  */
 final class LayerCatalog {
-    /** The names are also kept in the form in which a read compares them. */
-    record Layers(
-            ImmutableSetMultimap<String, String> byService, List<NearMiss> services, List<NearMiss> environments) {
-        private static Layers of(SetMultimap<String, String> layers) {
-            ImmutableSetMultimap<String, String> byService = ImmutableSetMultimap.copyOf(layers);
-            return new Layers(
-                    byService,
-                    byService.keySet().stream().map(NearMiss::of).toList(),
-                    byService.inverse().keySet().stream().map(NearMiss::of).toList());
-        }
-    }
-
     /** @param layers empty if there are too many */
-    private record Listing(UUID store, long revision, Optional<Layers> layers) {}
+    private record Listing(UUID store, long revision, Optional<SimilarNames> layers) {}
 
     /** The instances that start together after a change share one update. */
     private final ReentrantLock updateLock = new ReentrantLock();
@@ -47,7 +34,7 @@ final class LayerCatalog {
     private volatile SoftReference<Listing> latest = new SoftReference<>(null);
 
     /** The layers of this state or of a later one; empty if there are too many. */
-    Optional<Layers> of(StateView view) {
+    Optional<SimilarNames> of(StateView view) {
         return known(view)
                 .filter(listing -> isUsable(listing, view))
                 .orElseGet(() -> Turns.exempt(() -> refresh(view)))
@@ -66,9 +53,9 @@ final class LayerCatalog {
             if (known.filter(listing -> isUsable(listing, view)).isPresent()) {
                 return known.get();
             }
-            Optional<Layers> layers = known.flatMap(Listing::layers).isPresent()
+            Optional<SimilarNames> layers = known.flatMap(Listing::layers).isPresent()
                     ? update(view, known.get().layers().get(), known.get().revision())
-                    : list(view, List.of(KeyRange.ALL)).map(Layers::of);
+                    : list(view, List.of(KeyRange.ALL)).map(SimilarNames::new);
             var listing = new Listing(view.store(), view.position().revision(), layers);
             latest = new SoftReference<>(listing);
             return listing;
@@ -83,7 +70,7 @@ final class LayerCatalog {
         return listing.revision() + grace >= view.stableConfigUnchangedSince();
     }
 
-    private static Optional<Layers> update(StateView view, Layers former, long revision) {
+    private static Optional<SimilarNames> update(StateView view, SimilarNames former, long revision) {
         List<String> changed = ApplicationSchemas.changedAfter(view, revision);
         return list(view, changed.stream().map(service -> range(service + "/")).toList())
                 .flatMap(layers -> {
@@ -94,7 +81,7 @@ final class LayerCatalog {
                     SetMultimap<String, String> all = HashMultimap.create(former.byService());
                     changed.forEach(all::removeAll);
                     all.putAll(layers);
-                    return all.size() > StoredLayers.SEEKS_MAX ? Optional.empty() : Optional.of(Layers.of(all));
+                    return all.size() > StoredLayers.SEEKS_MAX ? Optional.empty() : Optional.of(new SimilarNames(all));
                 });
     }
 

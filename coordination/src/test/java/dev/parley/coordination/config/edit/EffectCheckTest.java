@@ -99,6 +99,7 @@ final class EffectCheckTest {
         ENTRIES | shop/_base/hosts=['A1','B1']      | shop/prod/hosts/1='X1'               | LIST_ELEMENT | as hosts[1],
         ENTRIES | shop/prod/s=[{'url':'A1'}]        | shop/prod/s.0.url='X1'               | LIST_ELEMENT | as s[0],
         ENTRIES | shop/_base/h[0]=1; shop/_base/h[1]=1 | shop/prod/h/0=2                   | LIST_ELEMENT | at shop/prod/h.
+        ENTRIES | shop/_base/myHosts=['A1','B1']; application/prod/my-hosts=['C1'] | shop/prod/myHosts[0]='X1' | LIST_ELEMENT | shop/_base/myHosts,
         ENTRIES | shop/prod/version='1.9'           | shop/prod/version=1.10               | SPELLED_TYPE | shop/prod/version is a number
         FILES   | shop/_base/version='1.9'          | shop/prod/version=1.10               | SPELLED_TYPE | shop/prod/version is a number
         ENTRIES | shop/prod/v=['1.8','1.9']         | shop/prod/v=['1.8',1.10]             | SPELLED_TYPE | shop/prod/v[1] is a number
@@ -125,6 +126,11 @@ final class EffectCheckTest {
         ENTRIES | shop/prod/db/pool=1               | shop/prod/db                         | STRAY_PATH   | --prefix shop/prod/db/
         ENTRIES | shop/prod/x=1                     | shop/prdo/x=2                        | NEW_LAYER    | Did you mean shop/prod/x?
         FILES   | shop/prod/x=1                     | shop/production/y=2                  | NEW_LAYER    | Did you mean shop/prod/y?
+        FILES   | shop/prod/x=1; mail/production/x=1 | shop/production/y=2                 | NEW_LAYER    | Did you mean shop/prod/y?
+        ENTRIES | shop/staging/x=1                  | application/stage/y=2                | NEW_LAYER    | beside staging
+        ENTRIES | mail/prod-eu/x=1                  | shop/prdo-eu/y=2                     | NEW_LAYER    | beside prod-eu
+        ENTRIES | shop/_base/x=1                    | shop/base/y=2                        | NEW_LAYER    | beside _base
+        ENTRIES | fraud-scoring/prod/x=1            | Fraud_Scoring/prod/x=2               | NEW_LAYER    | beside fraud-scoring
         ENTRIES | shop/prod/x=1                     | shpo/prod/x=2                        | NEW_LAYER    | Did you mean shop/prod/x?
         """)
     void aSlipIsNamedWithoutValuesAndWithoutAWarning(
@@ -154,6 +160,8 @@ final class EffectCheckTest {
         ENTRIES | shop/prod/db={'pool':20} | shop/prod/db.pool='20s'   | CHANGES_TYPE   | shop/prod/db.pool from a number to text
         ENTRIES | shop/prod/db={'pool':20} | shop/prod/db=20           | CHANGES_TYPE   | shop/prod/db from a section to a number
         ENTRIES | shop/prod/pool='20'      | shop/prod/pool=30         | CHANGES_TYPE   | from text to a number
+        ENTRIES | shop/prod/rate='2.5'     | shop/prod/rate=2.5        | CHANGES_TYPE   | from text to a number
+        ENTRIES | shop/prod/r=2.5; shop/prod/R='2.5' | shop/prod/r=3.5; shop/prod/R=3.5 | CHANGES_TYPE | shop/prod/R from text
         ENTRIES | shop/prod/on='false'     | shop/prod/on=false        | CHANGES_TYPE   | from text to a boolean
         ENTRIES | shop/prod/version=1.1    | shop/prod/version='1.10'  | CHANGES_TYPE   | from a number to text
         FILES   | shop/prod/country=false  | shop/prod/country='NO'    | CHANGES_TYPE   | from a boolean to text
@@ -202,6 +210,7 @@ final class EffectCheckTest {
         ENTRIES | shop/prod/pin='parley-sealed:1'            | shop/prod/pin=1234
         ENTRIES | shop/prod/pool=null                        | shop/prod/pool=20
         ENTRIES | shop/prod/pool=20                          | shop/prod/pool=null
+        ENTRIES | shop/prod/mixed=[1,'2']                    | shop/prod/mixed=['2',1]
         ENTRIES | shop/prod/mixed=[1,'a']                    | shop/prod/mixed=['a',1]
         FILES   | mail/prod/x=1                              | shop/_base/h=[1,2,3]; shop/prod/h[0]=4
         FILES   | shop/_base/pool=20                         | shop/prod/pool='30'
@@ -210,6 +219,11 @@ final class EffectCheckTest {
         ENTRIES | /legacy/prod/x=1                           | /legacy/prod/db/pool=2
         ENTRIES | shop/prod/x=1                              | shop/prod/routes/http://a=1
         ENTRIES | shop/prod/x=1                              | mail/production/x=1
+        ENTRIES | shop/base/x=1                              | shop/_base/x=1
+        ENTRIES | shop/prod/x=1; application/production/x=1  | shop/production/x=1
+        ENTRIES | mail/blue/x=1; cart/bleu/x=1               | shop/bleu/x=1
+        ENTRIES | shop/prdo/x=1                              | shop/prdo/x; shop/prod/x=1
+        ENTRIES | service1/prod/x=1                          | service2/prod/x=1
         ENTRIES | shop/prod/x=1; shop/_declared/production=true | shop/production/x=1
         STORED  | shop/prod/on=true; shop/_base/h=[1,2]      | shop/prod/on='false'; shop/prod/h[1]=3; /shop/prod/x=1
         ENTRIES | shop/_base/on=true; shop/prod/on='false'   | shop/prod/on=false

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableSetMultimap;
 import dev.parley.coordination.config.fleet.InstanceDirectory;
 import dev.parley.coordination.config.fleet.LiveInstances;
+import dev.parley.coordination.config.layer.SimilarNames;
 import dev.parley.coordination.config.service.ServiceFixture;
 import dev.parley.store.data.MapView;
 import java.util.List;
@@ -58,7 +59,7 @@ final class KnownNamesTest {
 
     @Test
     void theCatalogIsRebuiltOnlyIfItsLayersChange() {
-        LayerCatalog.Layers first = layersAfterSetting("shop/prod/pool");
+        SimilarNames first = layersAfterSetting("shop/prod/pool");
 
         assertSame(first, layersAfterSetting("shop/prod/size"));
         assertEquals(
@@ -66,7 +67,7 @@ final class KnownNamesTest {
                 layersAfterSetting("mail/test/pool").byService());
     }
 
-    private LayerCatalog.Layers layersAfterSetting(String path) {
+    private SimilarNames layersAfterSetting(String path) {
         node.set(path, "1");
         try (StateSnapshot read = node.read()) {
             return catalog.of(read.view()).orElseThrow();

@@ -7,13 +7,16 @@ import static dev.parley.coordination.config.service.ServiceFixture.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.parley.coordination.config.SchemaRules;
 import dev.parley.coordination.config.change.ChangeRefusal;
 import dev.parley.coordination.config.change.ChangeResult;
 import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.change.Release;
+import dev.parley.coordination.config.edit.ChangeSource;
 import dev.parley.coordination.config.intent.Intent;
 import dev.parley.coordination.config.intent.IntentPlan;
 import dev.parley.coordination.config.review.ReviewRequest;
+import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
 import dev.parley.store.command.Command.Precondition;
@@ -113,6 +116,54 @@ final class NewSchemasTest {
         } else {
             assertDoubtful(meant, put(path, schema));
         }
+    }
+
+    /** The second attempt of a request with an idempotency key is no repetition of that request. */
+    @ParameterizedTest
+    @CsvSource({"orders/_schema, If you mean orders/prod/db/pool", "orders/prod/db/, is an entry of its own"})
+    void aSchemaIsJudgedByTheValuesAtItsCommit(String path, String meant) {
+        node.set("orders/prod/owner", "1");
+        call.idempotencyKey = Optional.of("once");
+        call.meanwhile = () -> node.setElsewhere("orders/prod/db/pool", "5");
+
+        assertDoubtful(meant, put(path, "{'properties':{'pool':{'maximum':9}}}"));
+    }
+
+    @Test
+    void aSchemaThatIsSentAgainIsNewIfAnotherHasReplacedItMeanwhile() {
+        call.allowed = Set.of(Doubt.INEFFECTIVE_RULE);
+        done(put(SCHEMA, MISTYPED));
+        call.allowed = Set.of();
+        call.meanwhile = () -> node.setElsewhere(SCHEMA, "{}");
+
+        assertDoubtful("maximum", put(SCHEMA, MISTYPED));
+    }
+
+    @Test
+    void onlyANewSchemaOfAServiceGetsTheStrictRules() {
+        String schema = "{\"properties\":{\"url\":{\"format\":\"uri\"}}}";
+        Release restored =
+                done(node.service.prepare(call.context(), change(SCHEMA, schema), TERMS.from(ChangeSource.STORED)));
+        done(node.service.commit(call.context(), restored));
+        done(put(SCHEMA, schema));
+        assertEquals(Optional.of(schema), node.valueOf(SCHEMA));
+
+        done(put(SCHEMA, schema.replace("url", "home")));
+        assertTrue(node.valueOf(SCHEMA).orElseThrow().contains(SchemaRules.MARK));
+    }
+
+    @Test
+    void aMissingPermissionComesBeforeADoubt() {
+        Key schema = Key.of(SCHEMA);
+        call.permits = need -> need instanceof Need.Of of
+                && (of.verb() == Verb.READ || need.equals(Need.of(Verb.WRITE, AccessKind.CONFIG, schema)));
+        refused(ChangeRefusal.Denied.class, put(SCHEMA, MISTYPED));
+    }
+
+    @Test
+    void aServicesSchemaThatItsAuthorMayNotReadIsNotDoubted() {
+        call.permits = need -> !(need instanceof Need.Of of && of.verb() == Verb.READ);
+        done(put(SCHEMA, MISTYPED));
     }
 
     @Test

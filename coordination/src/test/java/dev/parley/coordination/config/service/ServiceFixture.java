@@ -19,6 +19,7 @@ import dev.parley.coordination.config.change.ReleaseTerms;
 import dev.parley.coordination.config.change.Requester;
 import dev.parley.coordination.config.fleet.InstanceDirectory;
 import dev.parley.coordination.config.fleet.LiveInstances;
+import dev.parley.coordination.config.fleet.Sighting;
 import dev.parley.coordination.config.queue.ChangeQueue;
 import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.coordination.gossip.Mesh;
@@ -33,6 +34,7 @@ import dev.parley.store.command.Command.Precondition;
 import dev.parley.store.command.ConfigCommand.ConfigChange;
 import dev.parley.store.command.ConfigCommand.Propose.Quorum;
 import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.Bytes;
@@ -43,6 +45,7 @@ import dev.parley.store.data.MapView;
 import dev.parley.store.replica.MemoryCluster;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.view.ConfigEntry;
+import dev.parley.store.view.Leadership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,8 +66,10 @@ public final class ServiceFixture implements AutoCloseable {
 
     final ConfigService service;
 
-    /** Whether all other nodes say in time that they have no instances. */
+    /** Whether all other nodes say in time which instances they have. */
     boolean peersRespond = true;
+
+    Map<String, List<Sighting>> instances = Map.of();
 
     private final SplittableRandom random = new SplittableRandom(1);
     private final SealingKeys keys = SealingKeys.parse(List.of(SealingKeys.newKey(random)));
@@ -72,9 +77,21 @@ public final class ServiceFixture implements AutoCloseable {
     private final Replica replica = cluster.replica("n1");
     private final Channels channels;
 
+    /** Has a queue of its own, as another node does. */
+    private final ConfigService elsewhere;
+
     public ServiceFixture() {
+        this(EntryCodec.FORMAT_LEVEL);
+    }
+
+    ServiceFixture(int formatLevel) {
         var register = new MemberCommand.RegisterMember("n1", new UUID(1, 1), "http://n1", EntryCodec.FORMAT_LEVEL);
         assertInstanceOf(Replica.Result.Decided.class, replica.submit(Submission.of(register), TIMEOUT));
+        replica.submit(Submission.of(new MemberCommand.ClaimLeadership("n1", new UUID(2, 2))), TIMEOUT);
+        try (StateSnapshot read = read()) {
+            long epoch = Leadership.in(read.view()).orElseThrow().epoch();
+            replica.submit(Submission.of(new LeaderCommand.RaiseFormatLevel(epoch, formatLevel)), TIMEOUT);
+        }
         var alone = new Mesh(
                 MeshConfig.of("test", new PeerIdentity("n1", new UUID(1, 1)), System::nanoTime, random.split()),
                 (peer, lane, receiver) -> {
@@ -90,21 +107,26 @@ public final class ServiceFixture implements AutoCloseable {
                 (url, revision, timeout) -> CompletableFuture.completedFuture(true),
                 "n1",
                 new ConfigNotifier(channels));
-        service = new ConfigService(
+        service = newService(proposer, checker);
+        elsewhere = newService(proposer, checker);
+    }
+
+    private ConfigService newService(ConfigProposer proposer, ConfigChecker checker) {
+        return new ConfigService(
                 proposer,
                 checker,
                 new ChangeQueue(replica, "n1", Set::of, System::nanoTime),
-                new NoInstances(),
+                new GivenInstances(),
                 HealthQueries.UNCONFIGURED,
                 keys,
                 random,
                 System::nanoTime);
     }
 
-    private final class NoInstances implements InstanceDirectory {
+    private final class GivenInstances implements InstanceDirectory {
         @Override
         public LiveInstances fleet(MapView view) {
-            return new LiveInstances(Map.of(), peersRespond);
+            return new LiveInstances(instances, peersRespond);
         }
 
         @Override
@@ -124,6 +146,8 @@ public final class ServiceFixture implements AutoCloseable {
 
         /** Runs once, after the checks of the first attempt and before its submission. */
         Runnable meanwhile = () -> {};
+
+        final List<Command> submitted = new ArrayList<>();
 
         ChangeContext context() {
             return new ChangeContext(this, replica, this, this, TIMEOUT, allowed, emergency);
@@ -170,6 +194,7 @@ public final class ServiceFixture implements AutoCloseable {
             if (attempt == 0) {
                 meanwhile.run();
             }
+            submitted.add(command);
             return new Submission(command, "", idempotency(attempt), List.of());
         }
 
@@ -246,13 +271,9 @@ public final class ServiceFixture implements AutoCloseable {
                 .revision();
     }
 
-    /** Writes without the service, and so without waiting in its queue, as another node does. */
+    /** Writes without waiting in the queue of {@link #service}. */
     void setElsewhere(String path, String json) {
-        long revision;
-        try (StateSnapshot read = call().context().readNewest()) {
-            revision = read.revision();
-        }
-        replica.submit(Submission.of(release(change(path, json)).request().commandCheckedAt(revision)), TIMEOUT);
+        done(elsewhere.commit(call().context(), release(change(path, json))));
     }
 
     Optional<String> valueOf(String path) {

@@ -114,6 +114,25 @@ final class MistypedNamesTest {
     }
 
     @Test
+    void anotherTeamsNameForAnEnvironmentIsNotKnownToAServiceThatHasItsOwn() {
+        String production = "/v1/config-apps/orders?profiles=production";
+        server.done("PUT /v1/config/mail/production/pool 2");
+        assertServed(get("/v1/config-apps/mail?profiles=production", INSTANCE));
+
+        assertTrue(refusal("mistyped-name", get(production)).contains("Did you mean prod?"));
+        refusal("doubtful-change", server.send("PUT /v1/config-freezes?prefix=orders/production/", root));
+        assertServed(get("/v1/config-apps/orders?profiles=prod,production"));
+        assertServed(get("/v1/config-apps/billing?profiles=production"));
+        assertServed(get("/spring/orders,mail/production"));
+
+        server.done("PUT /v1/config/application/production/pool 2");
+        assertServed(get(production));
+        server.done("DELETE /v1/config/application/production/pool");
+        get(production, INSTANCE[0], "Parley-Session: t", INSTANCE[2], "If-None-Match: \"from-an-older-node\"");
+        assertServed(get(production));
+    }
+
+    @Test
     void theRefusalNamesOnlyWhatTheCallerMayRead() {
         String own = server.user("own", "read config orders/_base/*", "read config orders/prod/*");
         String other = server.user("other", "read config mail/*");
