@@ -2,6 +2,7 @@ package dev.parley.http.cli.config.files;
 
 import dev.parley.coordination.config.change.Doubt;
 import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.layer.NearMiss;
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.http.cli.config.files.format.FileFormat;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the files that would fill another layer than the one they were written for. */
@@ -143,11 +145,25 @@ final class LayerDoubts {
             return;
         }
         for (int at = service.length() - 2; at > 0; at--) {
-            if ("-.".indexOf(service.charAt(at)) < 0) {
+            if ("-._".indexOf(service.charAt(at)) < 0) {
                 continue;
             }
             String other = service.substring(0, at);
             String suffix = service.substring(at + 1);
+            boolean isSeparated = service.charAt(at) != '_';
+            Optional<String> meant = environmentMeantBy(other, suffix)
+                    .filter(name -> !servicesWithEnvironments.contains(service))
+                    .filter(name -> !isSeparated || !environments.contains(suffix.toLowerCase(Locale.ROOT)));
+            if (meant.isPresent()) {
+                add(
+                        file,
+                        creates + "if the file is for " + other + " in " + meant.get() + ", its name must begin with "
+                                + other + "-" + meant.get());
+                return;
+            }
+            if (!isSeparated) {
+                continue;
+            }
             String remedy = "if " + suffix + " is an environment of " + other + ", add it to --env";
             // With load-test-prod.yml, load-test is a service.
             boolean isEnvironment = environments.contains(suffix.toLowerCase(Locale.ROOT))
@@ -162,6 +178,19 @@ final class LayerDoubts {
                 return;
             }
         }
+    }
+
+    /** Services such as orders-rest exist beside the environment test, so only swapped or repeated letters count as a mistake. */
+    private Optional<String> environmentMeantBy(String service, String suffix) {
+        boolean isKnown = services.contains(service) || storedServices.contains(service);
+        return listed.stream()
+                .filter(name -> isKnown && NearMiss.of(suffix).resembles(NearMiss.of(name)))
+                .filter(name -> lettersOf(name).equals(lettersOf(suffix)))
+                .findFirst();
+    }
+
+    private static Set<Integer> lettersOf(String name) {
+        return name.toLowerCase(Locale.ROOT).chars().boxed().collect(Collectors.toSet());
     }
 
     /** A base file beside the files of environments is meant for all of them, whatever their folder is called. */

@@ -178,6 +178,21 @@ final class FileDoubtsTest {
     }
 
     @Test
+    void aMisspelledEnvironmentInAFileNameCreatesNoService() throws IOException {
+        write("@-prod.yml", "a: 1");
+        config("apply ./ --env prod").output();
+        for (String name : List.of("@-prdo.yml", "@_prod.yml")) {
+            write(name, "a: 2");
+            assertRefused("./" + name + " --env prod", "wrong-layer", "must begin with @-prod");
+        }
+
+        write("new/@-rest.yml", "a: 1");
+        write("new/@-test.yml", "a: 1");
+        write("new/@load_test.yml", "a: 1");
+        config("apply ./new --env test").output();
+    }
+
+    @Test
     void aDirectoryOfAStoredEnvironmentDoesNotChangeTheBaseLayer() throws IOException {
         write("staging/@.yml", "a: 1");
         config("apply ./ --folders env").output();
