@@ -1,6 +1,7 @@
 package dev.parley.coordination.config.edit;
 
 import com.google.common.base.Splitter;
+import dev.parley.coordination.config.layer.Declarations;
 import dev.parley.coordination.config.layer.JsonEquality;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.MergedConfig;
@@ -128,10 +129,20 @@ final class MissedServices {
                         || !layersOf(service).isEmpty())) {
             return stored.isPresent() ? Optional.of(tidy + "/<name>") : meantByObject(path, service, rest);
         }
-        // The environment was left out, as in shop/db/pool.
+        // No environment can have the name, as in shop/prod,eu/pool or an unexpanded shop/$ENV/pool. Only a usual
+        // environment tells a service from a folder such as users/.
+        Optional<String> inLayer = LayerPath.split(tidy)
+                .filter(parts -> meant.isEmpty() && !Declarations.isPrefix(parts.layer()))
+                .filter(parts ->
+                        layersOf(service).stream().map(LayerNames::profileOf).anyMatch(MissedServices::isUsual))
+                .flatMap(parts -> inLayerThatHasIt(service, parts.entry()));
+        if (inLayer.isPresent()) {
+            return inLayer;
+        }
+        // The environment was left out, as in shop/db/pool. Files may begin a new layer, so only other paths count.
         boolean isNewPlace = stored.map(parts -> layers.mayRead(parts.layer()) && !exists(parts.layer()))
                 .orElse(true);
-        return isNewPlace && source == ChangeSource.ENTRIES && hasBase(service)
+        return isNewPlace && (source == ChangeSource.ENTRIES || stored.isEmpty()) && hasBase(service)
                 ? inLayerThatHasIt(service, rest)
                 : Optional.empty();
     }

@@ -120,6 +120,9 @@ final class EffectCheckTest {
         ENTRIES | shop/prod/x=1                     | shop/prod/x =2                       | STRAY_PATH   | Did you mean shop/prod/x?
         ENTRIES | shop/_base/x=1                    | shop/prod={'x':2}                    | STRAY_PATH   | Did you mean shop/prod/<name>?
         ENTRIES | shop/_base/x=1                    | shop/prod/={'x':2}                   | STRAY_PATH   | Did you mean shop/prod/<name>?
+        ENTRIES | shop/prod/x=1                     | shop/$ENV/x=2                        | STRAY_PATH   | Did you mean shop/prod/x?
+        ENTRIES | shop/prod/x=1                     | shop/prod,eu/x=2                     | STRAY_PATH   | Did you mean shop/prod/x?
+        FILES   | shop/_base/x=1                    | shop/x=2                             | STRAY_PATH   | Did you mean shop/_base/x?
         ENTRIES | shop/_base/db/pool=1              | shop/db/pool=2                       | STRAY_PATH   | Did you mean shop/_base/db/pool?
         ENTRIES | shop/prod/x=1                     | /shop/prod/x                         | STRAY_PATH   | Did you mean shop/prod/x?
         ENTRIES | shop/prod/db/pool=1               | shop/prod/db.pool                    | STRAY_PATH   | The entry shop/prod/db/pool defines
@@ -199,6 +202,9 @@ final class EffectCheckTest {
         ENTRIES | shop/_base/h=[]                            | shop/prod/h[0]=1
         ENTRIES | shop/_base/h=[1,2]; shop/prod/h.1=3        | shop/prod/h.1=4
         ENTRIES | shop/_base/h=[1,2]                         | shop/prod/h={'1':4}
+        ENTRIES | shop/_base/debug=1                         | shop/_declared/debug=true
+        ENTRIES | users/ann/role=1                           | users/bob@example.com/role=2
+        FILES   | shop/_base/db/pool=1                       | shop/db/pool=2
         ENTRIES | shop/_base/pages[404]='a'                  | shop/prod/pages[503]='b'
         ENTRIES | shop/prod/db={'pool':1,'host':'a'}         | shop/prod/db={'pool':2}
         ENTRIES | shop/_base/tls={'key':'a'}                 | shop/prod/tls=false
