@@ -187,33 +187,43 @@ class ArchitectureTest {
                         nameMatching(".*Command[$](Propose[A-Za-z]*|PutSchema|OpenReview[A-Za-z]*|ApproveReview)"))));
     }
 
+    /** Spring's protocol has forms of its own, and may build them from these. */
+    private static final String PARTS_OF_FORMS = "coordination.config.layer.(LineForms|KeyOrder)..*";
+
     /**
      * What the rules of reads, protections, reviews, roll-outs and secrets are built from: a class below {@code dev.parley} and its members.
      * A resource that needs one of them is about to decide a rule, which belongs in {@code coordination}.
      */
     private static final List<String> PARTS_OF_RULES = List.of(
             "coordination.config.read.HistoryRedactor.toOpen",
-            "coordination.config.layer.(ConfigForms|LineForms|KeyOrder)..*",
+            "coordination.config.layer.ConfigForms..*",
+            PARTS_OF_FORMS,
             "coordination.config.layer.ConfigTree.of",
             "coordination.config.change.Staging.planOf",
             "coordination.config.change.TargetList.unknownAmong",
             "coordination.config.review.ReviewAccess.canAdvance",
-            "coordination.config.rollout.(OwnLayers.presumed|ReasonMask.apply)",
+            "coordination.config.rollout.(OwnLayers..*|ReasonMask.apply)",
+            "coordination.config.fleet.RolloutExposure.(ids|withheld|notes)",
+            "coordination.config.fleet.InstancePoll.(report|standing|mayHaveNews)",
             "coordination.secret.SealingKeys.(seal|reseal)",
             "store.access.AccessKind.INCIDENT",
             "store.command.ProtectionPolicy.(<init>|accepts)",
             "store.command.RolloutCommand[$](ReportTrial|AcceptUntried).<init>",
             "store.config.ReviewCheck.(approvers|missingApprovals|awaitedRoles|approvalRefusal)",
-            "store.rollout.PathTrail..*",
+            "store.data.ProfilePaths.feeds",
+            "store.rollout.ClientMap.<init>",
+            "store.rollout.PathTrail(?![$]Passage.steps)..*", // ExposureCache weighs a passage by its steps
+            "store.view.Rollouts.passages",
             "store.view.Review.(awaitsDecision|isSubmitted)",
             "store.view.Rollout.isDue");
 
     @Test
     void theResourcesOfTheConfigurationBuildNoRuleOfTheirOwn() {
-        String[] resources = Stream.of("config", "plan", "review", "rollout")
+        String[] resources = Stream.of("config", "plan", "review", "rollout", "instance", "overview", "watch", "poll")
                 .map(name -> "dev.parley.http.api." + name)
                 .toArray(String[]::new);
         JavaClasses server = production.that(resideInAnyPackage(resources));
+        JavaClasses spring = production.that(resideInAPackage("dev.parley.http.api.spring"));
         JavaClasses rules = production.that(resideInAPackage("dev.parley.coordination.config.."));
         for (String part : PARTS_OF_RULES) {
             Pattern members = Pattern.compile("dev.parley." + part);
@@ -223,6 +233,9 @@ class ArchitectureTest {
                                     access.getTargetOwner().getName() + "." + access.getName())
                             .matches()));
             unused.check(server);
+            if (!part.equals(PARTS_OF_FORMS)) {
+                unused.check(spring);
+            }
             assertTrue(unused.evaluate(rules).hasViolation(), () -> "no rule uses " + part + " any more");
         }
     }

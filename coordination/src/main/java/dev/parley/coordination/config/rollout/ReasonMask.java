@@ -9,6 +9,7 @@ import dev.parley.coordination.secret.SealingKeys;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Verb;
+import dev.parley.store.command.ConfigCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -46,6 +47,17 @@ public record ReasonMask(SealingKeys keys) {
     public static List<String> withOwn(List<String> layers, List<String> own) {
         return Stream.concat(layers.stream(), own.stream().filter(layer -> !layer.isEmpty()))
                 .toList();
+    }
+
+    /** An acknowledgement as it is stored: without secrets in its reason, and with the layers that the reason can quote. */
+    public ConfigCommand.ReportConfig applyTo(
+            ConfigCommand.ReportConfig report, Predicate<Need> may, StateSnapshot read) {
+        List<String> own =
+                OwnLayers.presumed(may, read, Stream.of(report.scope().range()));
+        List<String> layers = withOwn(layersAround(report.scope().text().utf8()), own);
+        String reason = apply(report.reason(), may, read, layers, List.of(report.revision()));
+        return new ConfigCommand.ReportConfig(
+                report.client(), report.scope(), report.revision(), report.applied(), reason, own);
     }
 
     /** @param revisions at which the client got its values. A roll-out that another canary has stopped is no longer in the newest state */

@@ -1,7 +1,7 @@
 package dev.parley.http.api.instance;
 
 import dev.parley.coordination.config.rollout.AckReasons;
-import dev.parley.coordination.config.rollout.OwnLayers;
+import dev.parley.coordination.config.rollout.InstanceAccess;
 import dev.parley.coordination.config.rollout.ReasonMask;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.caller.Caller;
@@ -43,7 +43,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** {@code /v1/config-acks}: clients say which revision of the configuration they run, or why they do not; who runs which. */
 public final class ConfigAckResource implements Resource {
@@ -90,17 +89,7 @@ public final class ConfigAckResource implements Resource {
             return report;
         }
         try (OpenRead read = new ReadLevel(false, 0, Optional.empty(), timeout).open(request.replica())) {
-            List<String> own = OwnLayers.presumed(
-                    request.caller()::may, read, Stream.of(report.scope().range()));
-            String reason = mask.apply(
-                    report.reason(),
-                    request.caller()::may,
-                    read,
-                    ReasonMask.withOwn(
-                            ReasonMask.layersAround(report.scope().text().utf8()), own),
-                    List.of(report.revision()));
-            return new ConfigCommand.ReportConfig(
-                    report.client(), report.scope(), report.revision(), report.applied(), reason, own);
+            return mask.applyTo(report, request.caller()::may, read);
         }
     }
 
@@ -197,7 +186,7 @@ public final class ConfigAckResource implements Resource {
         KeyRange range = all ? KeyRange.ALL : WatchedRange.ofConfig(params).range();
         Optional<Boolean> status = params.text("status").map(ConfigAckResource::status);
         return ack -> ack.scope().range().overlaps(range)
-                && caller.may(Need.of(Verb.READ, AccessKind.CONFIG, ack.scope().range()))
+                && InstanceAccess.maySee(caller::may, ack)
                 && status.map(applied -> applied == ack.applied()).orElse(true);
     }
 

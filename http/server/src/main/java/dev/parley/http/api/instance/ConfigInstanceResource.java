@@ -1,8 +1,8 @@
 package dev.parley.http.api.instance;
 
 import dev.parley.coordination.config.fleet.Sighting;
-import dev.parley.coordination.config.layer.LayerNames;
-import dev.parley.http.api.caller.Caller;
+import dev.parley.coordination.config.rollout.InstanceAccess;
+import dev.parley.coordination.config.rollout.InstanceStates;
 import dev.parley.http.api.cluster.peer.InternalAnswers;
 import dev.parley.http.api.cluster.peer.InternalResource;
 import dev.parley.http.api.instance.InstanceRegistry.Selection;
@@ -21,10 +21,6 @@ import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
-import dev.parley.store.data.Bytes;
-import dev.parley.store.data.KeyRange;
 import dev.parley.store.view.Members;
 import io.javalin.http.Context;
 import java.net.URLEncoder;
@@ -120,7 +116,7 @@ public final class ConfigInstanceResource implements Resource {
                     .askOthers(Members.all(read.view()), INTERNAL_PATH, InstanceRegistry.Roster.class)
                     .forEach((node, response) -> response.join().ifPresentOrElse(counts::add, () -> json.text(node)));
             counts.add(directory.own().roster());
-            counts.write(json.endArray(), read, digests, exposures);
+            counts.write(json.endArray(), new InstanceLookups(request, read, digests, exposures));
             return read.mark(Answer.json(200, json.end()));
         }
     }
@@ -129,7 +125,7 @@ public final class ConfigInstanceResource implements Resource {
         ApiRequest request = ApiRequest.of(ctx);
         Params params = request.params(PARAMETERS);
         Selection selection = selection(ctx, params);
-        requirePermission(request.caller(), selection);
+        InstanceAccess.toList(selection.application(), selection.profiles()).forEach(request.caller()::require);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             List<Sighting> sightings = new ArrayList<>();
             JsonWriter json =
@@ -141,7 +137,8 @@ public final class ConfigInstanceResource implements Resource {
             sightings.addAll(directory.own().sightings(selection));
             List<Sighting> page = selection.page(sightings.stream());
 
-            var states = new InstanceStates(request, read, digests, exposures, selection.application());
+            InstanceStates states =
+                    new InstanceLookups(request, read, digests, exposures).statesOf(selection.application());
             json.endArray().name("items").array();
             page.stream().limit(selection.limit()).forEach(sighting -> write(json, sighting, states.of(sighting)));
             boolean more = page.size() > selection.limit();
@@ -158,14 +155,6 @@ public final class ConfigInstanceResource implements Resource {
             }
             return read.mark(Answer.json(200, json.end()));
         }
-    }
-
-    private static void requirePermission(Caller caller, Selection selection) {
-        Stream<String> prefixes = selection.profiles().isEmpty()
-                ? Stream.of(selection.application() + "/")
-                : selection.profiles().stream().map(profile -> LayerNames.prefix(selection.application(), profile));
-        prefixes.forEach(
-                prefix -> caller.require(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix)))));
     }
 
     private static String internalTarget(Selection selection) {

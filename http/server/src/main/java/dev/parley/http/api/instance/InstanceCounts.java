@@ -1,17 +1,13 @@
 package dev.parley.http.api.instance;
 
 import dev.parley.coordination.config.fleet.Sighting;
-import dev.parley.coordination.config.layer.LayerNames;
+import dev.parley.coordination.config.rollout.InstanceAccess;
+import dev.parley.coordination.config.rollout.InstanceStates;
+import dev.parley.coordination.config.rollout.InstanceStates.State;
 import dev.parley.http.api.instance.InstanceRegistry.Roster;
-import dev.parley.http.api.instance.InstanceStates.State;
-import dev.parley.http.api.read.OpenRead;
 import dev.parley.http.api.route.ApiRequest;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
-import dev.parley.store.data.Bytes;
-import dev.parley.store.data.KeyRange;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Locale;
@@ -26,21 +22,19 @@ final class InstanceCounts {
 
     private final ApiRequest request;
     private final Map<String, Map<String, Sighting>> byApplication = new TreeMap<>();
-
-    /** Checking a layer takes as long as the caller's list of permissions, so it is not repeated for each instance. */
-    private final Map<String, Boolean> isReadableByLayer = new HashMap<>();
-
+    private final InstanceAccess access;
     private boolean isTruncated;
 
     InstanceCounts(ApiRequest request) {
         this.request = request;
+        this.access = new InstanceAccess(request.caller()::may);
     }
 
     /** An instance that has just moved appears in two censuses, and counts once. */
     void add(Roster census) {
         isTruncated |= census.truncated();
         census.byApplication().forEach((application, sightings) -> sightings.stream()
-                .filter(sighting -> isVisible(application, sighting))
+                .filter(sighting -> access.mayCount(application, sighting))
                 .forEach(sighting -> {
                     request.heap().require(SIGHTING_BYTES);
                     byApplication
@@ -49,22 +43,11 @@ final class InstanceCounts {
                 }));
     }
 
-    /** The caller could list the same instances, one profile at a time. */
-    private boolean isVisible(String application, Sighting sighting) {
-        return sighting.profiles().stream()
-                .map(profile -> LayerNames.prefix(application, profile))
-                .anyMatch(layer -> isReadableByLayer.computeIfAbsent(layer, this::mayRead));
-    }
-
-    private boolean mayRead(String layer) {
-        return request.caller().may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer))));
-    }
-
     /** Writes the counts into an object that has begun. */
-    void write(JsonWriter json, OpenRead read, LayerDigests digests, ExposureCache exposures) {
+    void write(JsonWriter json, InstanceLookups lookups) {
         json.name("truncated").bool(isTruncated).name("items").array();
         byApplication.forEach((application, sightings) -> {
-            var states = new InstanceStates(request, read, digests, exposures, application);
+            InstanceStates states = lookups.statesOf(application);
             Map<State, Long> counts = sightings.values().stream()
                     .collect(Collectors.groupingBy(
                             sighting -> states.of(sighting).state(), Collectors.counting()));

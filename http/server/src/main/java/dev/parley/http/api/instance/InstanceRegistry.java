@@ -5,7 +5,6 @@ import dev.parley.coordination.config.fleet.ProgramScope;
 import dev.parley.coordination.config.fleet.Sighting;
 import dev.parley.coordination.config.fleet.Sighting.Details;
 import dev.parley.coordination.config.fleet.Sighting.Report;
-import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.WaitingClients;
 import dev.parley.http.api.route.ApiRequest;
@@ -86,11 +85,7 @@ public final class InstanceRegistry implements WaitingClients {
 
         /** The prefixes of the paths that the instance reads. */
         Set<String> reads() {
-            return applications.contains(Sighting.NO_APPLICATION)
-                    ? Set.of(traits.path())
-                    : Stream.concat(applications.stream(), Stream.of(LayerNames.SHARED))
-                            .map(application -> application + "/")
-                            .collect(Collectors.toSet());
+            return MissingInstances.prefixesOf(applications, traits.path());
         }
     }
 

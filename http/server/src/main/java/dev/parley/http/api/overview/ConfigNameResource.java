@@ -1,5 +1,6 @@
 package dev.parley.http.api.overview;
 
+import dev.parley.coordination.config.read.NameSearch;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.config.ConfigAppListResource;
 import dev.parley.http.api.read.OpenRead;
@@ -14,9 +15,6 @@ import dev.parley.http.message.JsonWriter;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.Problem;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
-import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import io.javalin.http.Context;
 import java.util.List;
@@ -44,12 +42,9 @@ public final class ConfigNameResource implements Resource {
             throw Problem.parameter("find", "find can have at most " + FIND_CHARS_MAX + " characters.");
         }
         int limit = params.number("limit", 1, LIMIT_MAX).orElse(LIMIT_DEFAULT).intValue();
-        var search = new NameSearch(request, text, limit);
+        var search = new NameSearch(text, limit, request.heap()::require, request.heap()::release);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
-            Stream<String> readable = ConfigAppListResource.layers(read, KeyRange.ALL).stream()
-                    .filter(layer -> request.caller()
-                            .may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(layer)))));
-            search.examine(read, readable);
+            search.examine(read, ConfigAppListResource.layers(read, KeyRange.ALL), request.caller()::may);
 
             JsonWriter json = new JsonWriter(1 << 10).object();
             json.name("revision").number(read.revision()).name("items").array();

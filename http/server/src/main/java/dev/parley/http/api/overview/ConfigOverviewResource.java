@@ -2,10 +2,14 @@ package dev.parley.http.api.overview;
 
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
+import dev.parley.coordination.config.read.LayerAccess;
+import dev.parley.coordination.config.read.LayerOverview;
+import dev.parley.coordination.config.read.PipelineWrites;
+import dev.parley.coordination.config.rollout.LayerActivity;
 import dev.parley.coordination.config.service.ConfigService;
 import dev.parley.http.api.answer.ConfigJson;
-import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.config.ApplicationReads;
+import dev.parley.http.api.config.ChangeRequests;
 import dev.parley.http.api.config.ConfigAppListResource;
 import dev.parley.http.api.config.ConfigAppResource;
 import dev.parley.http.api.config.MergeCache;
@@ -25,16 +29,10 @@ import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
-import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
-import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.LayerPath;
-import dev.parley.store.data.ProfilePaths;
 import dev.parley.store.view.Protections;
 import io.javalin.http.Context;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -72,53 +70,36 @@ public final class ConfigOverviewResource implements Resource {
             throw Problem.parameter("application", "application must be " + LayerNames.RULE + ".");
         }
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
-            var activity = new LayerActivity(request, read, service);
+            var activity = new LayerActivity(
+                    read,
+                    request.caller()::may,
+                    () -> service.visibleReviews(ChangeRequests.readOnly(request), read)
+                            .pending(),
+                    request.heap()::require);
+            var overview = new LayerOverview(read, request.caller()::may);
             var protections = Protections.all(read.view(), read.revision());
             var freezes = Protections.freezes(read.view(), read.revision());
-            Stream<String> layers = application
-                    .map(name -> layersOf(name, request.caller(), read, activity))
-                    .orElseGet(() -> layersBelow("", read, activity));
+            Stream<String> layers = overview.layers(application, prefix -> layersBelow(prefix, read, activity));
             JsonWriter json = new JsonWriter(4 << 10).object();
             json.name("revision").number(read.revision()).name("items").array();
-            layers.filter(layer -> request.caller().may(toRead(layer)))
-                    .distinct()
-                    .sorted()
-                    .forEach(layer -> {
-                        json.object().name("application").text(LayerNames.applicationOf(layer));
-                        json.name("profile").text(LayerNames.profileOf(layer));
-                        json.name("empty").bool(isEmpty(read, layer));
-                        json.name("protected").bool(restricts(protections, layer));
-                        json.name("frozen").bool(restricts(freezes, layer));
-                        writeActivity(json, activity, layer);
-                        json.end();
-                    });
+            layers.forEach(layer -> {
+                json.object().name("application").text(LayerNames.applicationOf(layer));
+                json.name("profile").text(LayerNames.profileOf(layer));
+                json.name("empty").bool(overview.isEmpty(layer));
+                json.name("protected").bool(LayerOverview.restricts(protections, layer));
+                json.name("frozen").bool(LayerOverview.restricts(freezes, layer));
+                writeActivity(json, activity, layer);
+                json.end();
+            });
             request.caller().markFiltered(json.endArray(), AccessKind.CONFIG);
             return read.mark(Answer.json(200, json.end()));
         }
-    }
-
-    /** Returns the application's own layers and the shared ones. A profile with only shared values also gets an empty layer of its own. */
-    private static Stream<String> layersOf(String application, Caller caller, OpenRead read, LayerActivity activity) {
-        Stream<String> inherited = layersBelow(LayerNames.SHARED + "/", read, activity)
-                .filter(layer -> caller.may(toRead(layer)))
-                .flatMap(layer -> Stream.of(layer, LayerNames.prefix(application, LayerNames.profileOf(layer))));
-        return Stream.concat(layersBelow(application + "/", read, activity), inherited);
     }
 
     private static Stream<String> layersBelow(String prefix, OpenRead read, LayerActivity activity) {
         return Stream.concat(
                 ConfigAppListResource.layers(read, range(prefix)).stream(),
                 activity.layers().filter(layer -> layer.startsWith(prefix)));
-    }
-
-    /** Whether one of the restrictions covers at least a part of the layer. */
-    private static boolean restricts(List<? extends Protections.Restriction> restrictions, String layer) {
-        KeyRange paths = range(layer);
-        return restrictions.stream()
-                .map(Protections.Restriction::scope)
-                .anyMatch(scope -> scope.isProfile()
-                        ? ProfilePaths.feeds(scope.name(), paths)
-                        : scope.enclosingRange().overlaps(paths));
     }
 
     private static void writeActivity(JsonWriter json, LayerActivity activity, String layer) {
@@ -140,22 +121,15 @@ public final class ConfigOverviewResource implements Resource {
         List<String> profiles = NameLists.profiles(
                 params.text("profiles").orElse(LayerNames.DEFAULT), why -> Problem.parameter("profiles", why));
         String ownLayer = LayerNames.prefix(application, profiles.getFirst());
-        request.caller().require(toRead(ownLayer));
+        request.caller().require(LayerAccess.toRead(ownLayer));
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
-            List<Bytes> readable = new ArrayList<>();
-            List<String> hidden = new ArrayList<>();
-            for (String layer : LayerNames.prefixes(List.of(application), profiles)) {
-                if (request.caller().may(toRead(layer))) {
-                    readable.add(Bytes.utf8(layer));
-                } else if (!isEmpty(read, layer)) {
-                    hidden.add(layer);
-                }
-            }
-            MergeCache.Result merge = merges.merge(read, readable, request.heap()::require);
+            LayerOverview.Sources sources =
+                    new LayerOverview(read, request.caller()::may).sources(application, profiles);
+            MergeCache.Result merge = merges.merge(read, sources.readable(), request.heap()::require);
             merge.needs().forEach(request.caller()::require); // lets the audit log name the layers
             JsonWriter json = ConfigAppResource.beginExplanation(
                     read.revision(), merge.layers().merged());
-            ConfigJson.texts(json, "hidden_layers", hidden);
+            ConfigJson.texts(json, "hidden_layers", sources.hidden());
             new PipelineWrites(read).latest(range(ownLayer)).ifPresent(write -> {
                 json.name("pipeline").object().name("revision").number(write.revision());
                 json.name("at").text(Times.format(write.atMillis()));
@@ -172,16 +146,6 @@ public final class ConfigOverviewResource implements Resource {
     private static Params params(ApiRequest request, String own) {
         return request.params(
                 Stream.concat(Stream.of(own), ReadLevel.NEWEST.stream()).toList());
-    }
-
-    private static boolean isEmpty(OpenRead read, String layer) {
-        boolean[] isEmpty = {true};
-        read.scan(Keyspace.CONFIG, range(layer), false, (path, entry) -> isEmpty[0] = LayerPath.isKeyOrder(path));
-        return isEmpty[0];
-    }
-
-    private static Need toRead(String layer) {
-        return Need.of(Verb.READ, AccessKind.CONFIG, range(layer));
     }
 
     private static KeyRange range(String prefix) {

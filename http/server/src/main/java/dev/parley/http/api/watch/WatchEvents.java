@@ -1,12 +1,12 @@
 package dev.parley.http.api.watch;
 
+import dev.parley.coordination.config.read.WatchedConfig;
 import dev.parley.http.api.answer.ConfigJson;
 import dev.parley.http.api.answer.KeyJson;
 import dev.parley.http.message.JsonWriter;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
-import dev.parley.store.data.LayerPath;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.Version;
 import dev.parley.store.watch.Watch;
@@ -31,11 +31,8 @@ record WatchEvents(Keyspace keyspace, boolean withValue, boolean withPrevious, b
         }
     }
 
-    /** Clients build their values from a prefix's entries, so only a watch of exactly its path gets the order of a layer. */
     boolean includes(KeyRange watched, Key key) {
-        return keyspace != Keyspace.CONFIG
-                || !LayerPath.isKeyOrder(key)
-                || watched.onlyKey().isPresent();
+        return keyspace != Keyspace.CONFIG || WatchedConfig.includes(watched, key);
     }
 
     /** Renders the events of the visible keys, beginning with the key at the index {@code first}. */

@@ -1,6 +1,7 @@
 package dev.parley.http.api.watch;
 
 import dev.parley.coordination.config.read.HistoryRedactor;
+import dev.parley.coordination.config.read.WatchedConfig;
 import dev.parley.http.api.answer.Compaction;
 import dev.parley.http.api.caller.Caller;
 import dev.parley.http.api.poll.WatchedRange;
@@ -137,10 +138,9 @@ public final class WatchResource implements Resource {
                 Problem gone = Compaction.problem(from.orElseThrow().field(), historyStart.get());
                 return seen.refuse(request, read, gone, historyStart.get());
             }
-            // A watch that only sees values as they become current reveals no history, so it can share its messages.
             boolean needsRedaction = config
-                    && (from.isPresent() || events.withPrevious())
-                    && !request.caller().mayThroughout(Need.of(Verb.READ, AccessKind.SECRET, range.range()));
+                    && WatchedConfig.needsRedaction(
+                            range.range(), from.isPresent() || events.withPrevious(), request.caller()::mayThroughout);
             var readable = ReadableFilter.of(request.caller(), params, range.range());
             KeyFeed feed = new KeyFeed(
                             new WatchCursor(watch, from.map(From::revision).orElse(read.revision() + 1)),

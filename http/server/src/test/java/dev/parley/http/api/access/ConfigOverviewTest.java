@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.parley.http.api.overview.PipelineWrites;
+import dev.parley.coordination.config.read.PipelineWrites;
 import dev.parley.http.server.HttpReply;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -1,6 +1,6 @@
 package dev.parley.http.cli.config.files;
 
-import dev.parley.http.api.overview.PipelineWrites;
+import dev.parley.coordination.config.read.PipelineWrites;
 import dev.parley.http.cli.shared.client.ChangeOptions;
 import dev.parley.http.cli.shared.client.PasswordRefusal;
 import dev.parley.http.cli.shared.terminal.CommandFailure;

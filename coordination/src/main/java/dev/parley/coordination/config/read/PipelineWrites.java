@@ -1,6 +1,5 @@
-package dev.parley.http.api.overview;
+package dev.parley.coordination.config.read;
 
-import dev.parley.http.api.read.OpenRead;
 import dev.parley.store.access.UserBinding;
 import dev.parley.store.config.ArchivedHistory;
 import dev.parley.store.config.ConfigHistoryItem;
@@ -33,17 +32,17 @@ public final class PipelineWrites {
     /** Limits the search, once before the compaction revision and once after it. */
     private static final int RELEASES_MAX = 50;
 
-    private final OpenRead read;
+    private final StateSnapshot read;
     private final Set<String> exemptUsers;
 
-    PipelineWrites(OpenRead read) {
+    public PipelineWrites(StateSnapshot read) {
         this.read = read;
         this.exemptUsers = Protections.all(read.view(), read.revision()).stream()
                 .flatMap(protection -> protection.policy().exemptUsers().stream())
                 .collect(Collectors.toSet());
     }
 
-    Optional<ConfigHistoryItem.Write> latest(KeyRange layer) {
+    public Optional<ConfigHistoryItem.Write> latest(KeyRange layer) {
         long compacted = ClusterState.compactionRevision(read.view());
         return latestUncompacted(layer, compacted).or(() -> latestArchived(layer, compacted));
     }

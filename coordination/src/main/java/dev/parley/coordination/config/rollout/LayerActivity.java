@@ -1,11 +1,9 @@
-package dev.parley.http.api.overview;
+package dev.parley.coordination.config.rollout;
 
 import dev.parley.coordination.config.layer.LayerNames;
-import dev.parley.coordination.config.rollout.RolloutAccess;
-import dev.parley.coordination.config.service.ConfigService;
-import dev.parley.http.api.config.ChangeRequests;
-import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.route.ApiRequest;
+import dev.parley.coordination.config.read.StateSnapshot;
+import dev.parley.store.access.Need;
+import dev.parley.store.config.ReviewCheck;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -17,42 +15,50 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The roll-outs and reviews that need attention, by layer. It holds only those that one caller may see. */
-final class LayerActivity {
+public final class LayerActivity {
     /** Roughly what one roll-out or review takes for each of its layers, here and in the response. */
     private static final int BYTES_PER_LAYER = 256;
 
-    private final ApiRequest request;
+    private final LongConsumer reserveHeap;
     private final Map<String, List<Rollout>> rollouts = new HashMap<>();
     private final Map<String, List<Long>> reviews = new HashMap<>();
 
-    LayerActivity(ApiRequest request, OpenRead read, ConfigService service) {
-        this.request = request;
-        addRollouts(read);
-        addReviews(read, service);
+    /** @param pendingReviews those that the caller may see. They are asked for last, because comparing them has a limit of time */
+    public LayerActivity(
+            StateSnapshot read,
+            Predicate<Need> may,
+            Supplier<Stream<ReviewCheck>> pendingReviews,
+            LongConsumer reserveHeap) {
+        this.reserveHeap = reserveHeap;
+        addRollouts(read, may);
+        pendingReviews.get().forEach(this::addReview);
     }
 
     /** Includes the layers that will exist only once a roll-out or review has created them. */
-    Stream<String> layers() {
+    public Stream<String> layers() {
         return Stream.concat(rollouts.keySet().stream(), reviews.keySet().stream());
     }
 
     /** The unfinished roll-outs, and a stopped one until the layer gets another value or another roll-out. */
-    Stream<Rollout> rollouts(String layer) {
+    public Stream<Rollout> rollouts(String layer) {
         return rollouts.getOrDefault(layer, List.of()).stream();
     }
 
     /** The ids of the reviews that wait for an approval. */
-    Stream<Long> reviews(String layer) {
+    public Stream<Long> reviews(String layer) {
         return reviews.getOrDefault(layer, List.of()).stream();
     }
 
-    private void addRollouts(OpenRead read) {
+    private void addRollouts(StateSnapshot read, Predicate<Need> may) {
         Map<String, Long> newestStarts = new HashMap<>();
         Rollouts.visit(read.view(), read.revision(), rollout -> {
-            if (RolloutAccess.mayRead(request.caller()::may, rollout)) {
+            if (RolloutAccess.mayRead(may, rollout)) {
                 for (String layer : layersOf(rollout.paths())) {
                     long newestStart =
                             newestStarts.merge(layer, rollout.begun().getFirst().revision(), Math::max);
@@ -68,14 +74,13 @@ final class LayerActivity {
         });
     }
 
-    private void addReviews(OpenRead read, ConfigService service) {
-        service.visibleReviews(ChangeRequests.readOnly(request), read).pending().forEach(check -> layersOf(
-                        check.paths())
-                .forEach(layer -> add(reviews, layer, check.review().id())));
+    private void addReview(ReviewCheck check) {
+        layersOf(check.paths())
+                .forEach(layer -> add(reviews, layer, check.review().id()));
     }
 
     private <T> void add(Map<String, List<T>> byLayer, String layer, T item) {
-        request.heap().require(BYTES_PER_LAYER);
+        reserveHeap.accept(BYTES_PER_LAYER);
         byLayer.computeIfAbsent(layer, absent -> new ArrayList<>()).add(item);
     }
 
@@ -87,7 +92,7 @@ final class LayerActivity {
                 .toList();
     }
 
-    private static boolean isWrittenAfter(OpenRead read, String layer, long revision) {
+    private static boolean isWrittenAfter(StateSnapshot read, String layer, long revision) {
         boolean[] isWritten = {false};
         read.scan(Keyspace.CONFIG, KeyRange.prefix(Bytes.utf8(layer)), false, (path, entry) -> {
             isWritten[0] = entry.modRevision() > revision;

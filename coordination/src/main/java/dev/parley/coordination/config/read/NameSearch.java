@@ -1,4 +1,4 @@
-package dev.parley.http.api.overview;
+package dev.parley.coordination.config.read;
 
 import dev.parley.coordination.config.layer.ConfigLayer;
 import dev.parley.coordination.config.layer.LayerNames;
@@ -6,8 +6,7 @@ import dev.parley.coordination.config.layer.MergedConfig;
 import dev.parley.coordination.config.layer.Property;
 import dev.parley.coordination.config.layer.PropertyNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
-import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.route.ApiRequest;
+import dev.parley.store.access.Need;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
@@ -20,35 +19,39 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * One search for the names of values. Only letters and digits are compared, and their case is ignored, so {@code DB_POOL} finds {@code
  * db.pool}. Each word must occur in the value's name or in the application's, and at least one in the value's. Values are never compared.
  */
-final class NameSearch {
+public final class NameSearch {
     /** How many bytes of entries and names one search examines. That is enough for about 200,000 ordinary values. */
     private static final long BYTES_MAX = 32 << 20;
 
     private static final int BYTES_PER_ENTRY = 100;
     private static final int HEAP_PER_PARSED_BYTE = 16;
 
-    record Match(boolean isExact, String name, String application) {
+    public record Match(boolean isExact, String name, String application) {
         static final Comparator<Match> BEST_FIRST = Comparator.comparing((Match match) -> !match.isExact())
                 .thenComparingInt(match -> match.name().length())
                 .thenComparing(Match::name)
                 .thenComparing(Match::application);
     }
 
-    private final ApiRequest request;
+    private final LongConsumer reserveHeap;
+    private final LongConsumer releaseHeap;
     private final List<String> words;
     private final int limit;
     private final NavigableMap<Match, Set<String>> profilesByMatch = new TreeMap<>(Match.BEST_FIRST);
     private long examinedBytes;
     private boolean isTruncated;
 
-    NameSearch(ApiRequest request, String text, int limit) {
-        this.request = request;
+    public NameSearch(String text, int limit, LongConsumer reserveHeap, LongConsumer releaseHeap) {
+        this.reserveHeap = reserveHeap;
+        this.releaseHeap = releaseHeap;
         this.words = wordsOf(text);
         this.limit = limit;
     }
@@ -71,9 +74,11 @@ final class NameSearch {
         return letters.toString();
     }
 
-    /** Begins with the applications that a word names, so that naming one helps when there is too much to examine. */
-    void examine(OpenRead read, Stream<String> layers) {
-        layers.sorted(Comparator.comparingInt(layer -> wordsNotIn(layer).size()))
+    /** Skips unreadable layers. Begins with the applications that a word names, so that naming one helps when there is too much to examine. */
+    public void examine(StateSnapshot read, List<String> layers, Predicate<Need> may) {
+        layers.stream()
+                .filter(layer -> may.test(LayerAccess.toRead(layer)))
+                .sorted(Comparator.comparingInt(layer -> wordsNotIn(layer).size()))
                 .forEachOrdered(layer -> examine(read, layer));
     }
 
@@ -82,7 +87,7 @@ final class NameSearch {
         return words.stream().filter(word -> !application.contains(word)).toList();
     }
 
-    private void examine(OpenRead read, String layer) {
+    private void examine(StateSnapshot read, String layer) {
         List<String> required = wordsNotIn(layer);
         read.scan(Keyspace.CONFIG, KeyRange.prefix(Bytes.utf8(layer)), false, (path, entry) -> {
             if (examinedBytes > BYTES_MAX) {
@@ -120,7 +125,7 @@ final class NameSearch {
             return List.of(PropertyNames.of(entry));
         }
         long heap = (long) HEAP_PER_PARSED_BYTE * json.size();
-        request.heap().require(heap);
+        reserveHeap.accept(heap);
         try {
             return MergedConfig.of(List.of(new ConfigLayer(layer, Map.of(entry, json)))).properties().stream()
                     .map(Property::name)
@@ -130,7 +135,7 @@ final class NameSearch {
             isTruncated = true;
             return List.of();
         } finally {
-            request.heap().release(heap);
+            releaseHeap.accept(heap);
         }
     }
 
@@ -143,12 +148,12 @@ final class NameSearch {
     }
 
     /** The best matches first, each with the profiles whose layers define the name. */
-    Map<Match, Set<String>> matches() {
+    public Map<Match, Set<String>> matches() {
         return profilesByMatch;
     }
 
     /** Whether there may be further matches. */
-    boolean isTruncated() {
+    public boolean isTruncated() {
         return isTruncated;
     }
 }

@@ -1,22 +1,19 @@
-package dev.parley.http.api.instance;
+package dev.parley.coordination.config.rollout;
 
 import dev.parley.coordination.config.fleet.InstanceIdentity;
+import dev.parley.coordination.config.fleet.RolloutExposure;
 import dev.parley.coordination.config.fleet.Sighting;
 import dev.parley.coordination.config.layer.LayerNames;
 import dev.parley.coordination.config.layer.UnrepresentableConfig;
-import dev.parley.coordination.config.rollout.AckReasons;
-import dev.parley.coordination.config.rollout.OwnLayers;
-import dev.parley.coordination.config.rollout.RolloutAccess;
-import dev.parley.http.api.read.OpenRead;
-import dev.parley.http.api.route.ApiRequest;
-import dev.parley.store.access.AccessKind;
+import dev.parley.coordination.config.read.LayerAccess;
+import dev.parley.coordination.config.read.StateSnapshot;
 import dev.parley.store.access.Need;
-import dev.parley.store.access.Verb;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.MapView;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.rollout.ClientMap;
 import dev.parley.store.rollout.ConfigClient;
@@ -34,10 +31,11 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Works out the states of an application's instances from their reports, at one revision. One request uses an object of this class. */
-final class InstanceStates {
-    enum State {
+public final class InstanceStates {
+    public enum State {
         CURRENT,
         BEHIND,
         CANARY,
@@ -48,7 +46,15 @@ final class InstanceStates {
     }
 
     /** @param reason why the instance has no verdict, rejects its configuration, or did so before it went away */
-    record Status(State state, Optional<String> reason) {}
+    public record Status(State state, Optional<String> reason) {}
+
+    /** What the node works out at the revision of the read, and may have cached. */
+    public interface Lookups {
+        RolloutExposure exposure(InstanceIdentity instance);
+
+        /** @throws UnrepresentableConfig if the layer cannot be merged */
+        String digest(MapView seen, Bytes layer, long revision);
+    }
 
     /**
      * What all instances have in common about a layer.
@@ -68,26 +74,23 @@ final class InstanceStates {
 
     private static final String WITHHELD_REASON = "it rejected its configuration";
 
-    private final ApiRequest request;
+    private final Predicate<Need> may;
     private final AckReasons ackReasons;
-    private final OpenRead read;
-    private final LayerDigests digests;
-    private final ExposureCache exposures;
+    private final StateSnapshot read;
+    private final Lookups lookups;
     private final String application;
     private final Map<String, Layer> layersByPrefix = new HashMap<>();
     private final Map<List<String>, List<Layer>> layersByProfiles = new HashMap<>();
 
-    InstanceStates(
-            ApiRequest request, OpenRead read, LayerDigests digests, ExposureCache exposures, String application) {
-        this.exposures = exposures;
-        this.request = request;
-        this.ackReasons = new AckReasons(request.caller().user(), request.caller()::may, read.view());
+    public InstanceStates(String user, Predicate<Need> may, StateSnapshot read, Lookups lookups, String application) {
+        this.may = may;
+        this.ackReasons = new AckReasons(user, may, read.view());
         this.read = read;
-        this.digests = digests;
+        this.lookups = lookups;
         this.application = application;
     }
 
-    Status of(Sighting sighting) {
+    public Status of(Sighting sighting) {
         var client = new ConfigClient(sighting.name(), sighting.labels());
         List<Layer> layers = layersByProfiles.computeIfAbsent(sighting.profiles(), this::readableLayers);
         Status own = sighting.known().report().standing() == Sighting.Standing.UNREPORTED
@@ -115,7 +118,7 @@ final class InstanceStates {
         return Rollouts.reader(read.view(), rollout.rollout(), client.name())
                 .filter(reader -> reader.said() == Said.REJECTED)
                 .flatMap(reader -> Rollouts.find(read.view(), rollout.rollout())
-                        .map(found -> RolloutAccess.visibleReason(request.caller()::may, found, reader)));
+                        .map(found -> RolloutAccess.visibleReason(may, found, reader)));
     }
 
     private boolean isCanary(Sighting sighting, ConfigClient client, List<Layer> layers) {
@@ -127,13 +130,12 @@ final class InstanceStates {
                 Target.of(application, sighting.profiles()),
                 prefixes,
                 sighting.known().scope());
-        return !exposures.of(read, instance).delivered().isEmpty();
+        return !lookups.exposure(instance).delivered().isEmpty();
     }
 
     private boolean mayReadAll(Sighting sighting, List<Layer> readable) {
         // An instance that reads several applications has layers beyond those of the listed one.
-        return OwnLayers.mayRead(
-                        request.caller()::may, sighting.known().report().ownLayers())
+        return OwnLayers.mayRead(may, sighting.known().report().ownLayers())
                 && LayerNames.prefixes(List.of(application), sighting.profiles()).stream()
                         .map(Bytes::utf8)
                         .allMatch(prefix -> readable.stream()
@@ -191,8 +193,7 @@ final class InstanceStates {
     /** A reason can quote values, so layers that the caller may not read are left out. */
     private List<Layer> readableLayers(List<String> profiles) {
         return LayerNames.prefixes(List.of(application), profiles).stream()
-                .filter(prefix -> request.caller()
-                        .may(Need.of(Verb.READ, AccessKind.CONFIG, KeyRange.prefix(Bytes.utf8(prefix)))))
+                .filter(prefix -> may.test(LayerAccess.toRead(prefix)))
                 .map(prefix -> layersByPrefix.computeIfAbsent(prefix, absent -> readLayer(Bytes.utf8(prefix))))
                 .toList();
     }
@@ -260,16 +261,10 @@ final class InstanceStates {
     }
 
     private String digest(ClientMap seen, Layer layer, long revision) {
-        long[] reserved = {0};
         try {
-            return digests.of(read.at(revision, seen), layer.prefix(), bytes -> {
-                request.heap().require(bytes);
-                reserved[0] += bytes;
-            });
+            return lookups.digest(seen, layer.prefix(), revision);
         } catch (UnrepresentableConfig unreadable) {
             return ""; // no instance can have read this version of the layer
-        } finally {
-            request.heap().release(reserved[0]);
         }
     }
 }
