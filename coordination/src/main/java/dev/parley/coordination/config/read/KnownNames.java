@@ -130,7 +130,10 @@ public final class KnownNames {
         Predicate<String> isComparable = NearMiss.isUsualEnvironment(environment)
                 ? isReadable.and(layer -> isOwn.test(LayerNames.applicationOf(layer)))
                 : isReadable;
+        // A name that another service has is no typing mistake, but a usual one may be the wrong word for this service.
+        boolean isDoubtful = !names.hasEnvironment(environment) || NearMiss.isUsualEnvironment(environment);
         return names.ownEnvironmentMeantBy(owners, environment, isMissed)
+                .filter(_ -> isDoubtful)
                 .map(meant -> new Suspect(new UnknownName(false, environment, Optional.of(meant)), isOwn))
                 .or(() -> names.anyEnvironmentMeantBy(environment, isComparable)
                         .map(meant -> Suspect.of(false, environment, Optional.of(meant))));

@@ -114,6 +114,15 @@ final class MistypedNamesTest {
     }
 
     @Test
+    void anEnvironmentOfAnotherServiceIsNoTypingMistake() {
+        server.done("PUT /v1/config/orders/testa/pool 2");
+        refusal("mistyped-name", get("/v1/config-apps/orders?profiles=testb"));
+
+        server.done("PUT /v1/config/mail/testb/pool?allow=stray-path 2");
+        assertServed(get("/v1/config-apps/orders?profiles=testb"));
+    }
+
+    @Test
     void anotherTeamsNameForAnEnvironmentIsNotKnownToAServiceThatHasItsOwn() {
         String production = "/v1/config-apps/orders?profiles=production";
         server.done("PUT /v1/config/mail/production/pool 2");

@@ -75,7 +75,9 @@ final class LayerDoubts {
             }
         }
         // Nobody means one file for a list of environments, and --prune-layers takes its scope from --env.
+        // Pipelines pass the same --env for every directory, including those that have only base files.
         boolean isUnused = listed.size() == 1
+                && !options.namesOnlyDirectories()
                 && !options.pruneLayers
                 && servicesWithEnvironments.isEmpty()
                 && files.layers().stream().allMatch(layer -> layer.prefix().endsWith("/" + LayerNames.BASE + "/"));

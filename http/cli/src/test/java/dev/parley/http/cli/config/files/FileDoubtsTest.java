@@ -206,7 +206,7 @@ final class FileDoubtsTest {
     void anEnvironmentThatNoFileNamesDoesNotChangeTheBaseLayer() throws IOException {
         write("@.yml", "a: 1");
         assertRefused("./@.yml --env staging", "wrong-layer", "replace --env with --to @/staging/");
-        assertRefused("./ --env staging", "wrong-layer", "would fill @/_base/");
+        config("plan ./ --env staging").output();
 
         config("apply ./@.yml --env staging,prod").output();
         config("apply ./@.yml --env staging").output();

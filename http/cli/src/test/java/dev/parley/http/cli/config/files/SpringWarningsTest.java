@@ -62,7 +62,7 @@ final class SpringWarningsTest {
                 errors,
                 Map.of("PARLEY_ENDPOINT", "127.0.0.1:" + server.port()));
         Stream<String> words =
-                Stream.of("config", "apply", directory.toString(), "--env", "prod,test", "--service", service);
+                Stream.of("config", "apply", directory.toString(), "--env", "prod", "--service", service);
         return Main.run(Stream.concat(words, Stream.of(options)).toList(), terminal);
     }
 
