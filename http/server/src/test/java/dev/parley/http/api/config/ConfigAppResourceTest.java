@@ -274,7 +274,7 @@ class ConfigAppResourceTest {
                 "orders/prod/b",
                 "orders/x",
                 "web/dev/a",
-                "web/no%20name/a")) {
+                "web/no%20name/a?allow=stray-path")) {
             set(path, "1");
         }
         assertEquals(
