@@ -112,25 +112,34 @@ final class ReleasedDataAnswers {
     private List<String> differences(ReleasedDataClient node) {
         List<String> differences = new ArrayList<>();
         for (JsonNode exchange : exchanges) {
-            String request = exchange.path("request").asString();
-            ReleasedDataClient.Answer answer = ask(node, exchange);
-            if (answer.status() != exchange.path("status").asInt()) {
-                differences.add(request + ": status " + answer.status() + " instead of "
-                        + exchange.path("status").asInt() + ", " + answer.body());
-                continue;
+            if (exchange.path("request").asString().startsWith("GET /v1/config-reviews")) {
+                // A read spends only a second on finding outdated reviews, and later reads continue that work.
+                ReleasedDataNode.isInTime(() -> differences(node, exchange).isEmpty());
             }
-            JsonNode expected = exchange.path("answer").deepCopy();
-            JsonNode found = answer.json();
-            if (found.path("items") instanceof ArrayNode items) {
-                items.removeIf(ReleasedDataFleet::owns);
-                items.removeIf(ReleasedDataChanges::owns);
-            }
-            for (String member : exchange.path("without").asString().split(",")) {
-                remove(member, expected);
-                remove(member, found);
-            }
-            compare(request + " at ", expected, found, differences);
+            differences.addAll(differences(node, exchange));
         }
+        return differences;
+    }
+
+    private List<String> differences(ReleasedDataClient node, JsonNode exchange) {
+        String request = exchange.path("request").asString();
+        ReleasedDataClient.Answer answer = ask(node, exchange);
+        if (answer.status() != exchange.path("status").asInt()) {
+            return List.of(request + ": status " + answer.status() + " instead of "
+                    + exchange.path("status").asInt() + ", " + answer.body());
+        }
+        JsonNode expected = exchange.path("answer").deepCopy();
+        JsonNode found = answer.json();
+        if (found.path("items") instanceof ArrayNode items) {
+            items.removeIf(ReleasedDataFleet::owns);
+            items.removeIf(ReleasedDataChanges::owns);
+        }
+        for (String member : exchange.path("without").asString().split(",")) {
+            remove(member, expected);
+            remove(member, found);
+        }
+        List<String> differences = new ArrayList<>();
+        compare(request + " at ", expected, found, differences);
         return differences;
     }
 
