@@ -65,8 +65,9 @@ public record KeyOrder(Bytes json) {
     }
 
     Map<String, Integer> positions() {
-        Map<String, Integer> positions = new HashMap<>();
-        names().forEach(name -> positions.putIfAbsent(name, positions.size()));
+        List<String> names = names();
+        Map<String, Integer> positions = HashMap.newHashMap(names.size());
+        names.forEach(name -> positions.putIfAbsent(name, positions.size()));
         return positions;
     }
 

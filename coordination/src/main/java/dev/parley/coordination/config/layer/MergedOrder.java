@@ -1,14 +1,15 @@
 package dev.parley.coordination.config.layer;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The order in which merged values are served. As on Spring's server, the names of the weakest layer come first, a stronger layer appends
@@ -21,7 +22,14 @@ final class MergedOrder {
     /** The place of all names if no layer has an order. */
     static final long SORTED = 0;
 
-    private final Map<String, Long> places = new HashMap<>();
+    /** The place that the names of one group share. */
+    private static final class Group {
+        long place = Long.MAX_VALUE;
+    }
+
+    private static final Group UNPLACED = new Group();
+
+    private final Map<String, Group> groups;
 
     /**
      * @param orders those of the layers, by their rank
@@ -29,24 +37,27 @@ final class MergedOrder {
      */
     MergedOrder(List<KeyOrder> orders, List<Property> definitions, Function<Property, String> listedName) {
         if (orders.stream().allMatch(KeyOrder::isEmpty)) {
+            groups = Map.of();
             return;
         }
         List<Map<String, Integer>> positions =
                 orders.stream().map(KeyOrder::positions).toList();
-        Set<String> listed = new HashSet<>();
-        positions.forEach(layer -> listed.addAll(layer.keySet()));
-        Set<String> ordered = KeyOrder.sectionsOf(listed, name -> name);
-        Map<String, String> groups = HashMap.newHashMap(definitions.size());
-        Map<String, Long> placesOfGroups = HashMap.newHashMap(definitions.size());
+        // Files list nearly all names, so the sections are rarely needed.
+        Supplier<Set<String>> ordered = Suppliers.memoize(() -> KeyOrder.sectionsOf(
+                positions.stream().flatMap(layer -> layer.keySet().stream()).toList(), name -> name));
+        groups = HashMap.newHashMap(definitions.size());
+        Map<String, Group> byKey = HashMap.newHashMap(definitions.size());
         for (Property definition : definitions) {
             String name = listedName.apply(definition);
-            String group = listed.contains(name) ? name : outermostSorted(name, ordered);
             int rank = definition.source().rank();
-            long place = ((rank + 1L) << Integer.SIZE) + KeyOrder.nearest(name, positions.get(rank), Integer.MAX_VALUE);
+            Integer own = positions.get(rank).get(name);
+            boolean isListed = own != null || positions.stream().anyMatch(layer -> layer.containsKey(name));
+            Group group =
+                    byKey.computeIfAbsent(isListed ? name : outermostSorted(name, ordered.get()), _ -> new Group());
+            int position = own != null ? own : KeyOrder.nearest(name, positions.get(rank), Integer.MAX_VALUE);
+            group.place = Math.min(group.place, ((rank + 1L) << Integer.SIZE) + position);
             groups.put(definition.name(), group);
-            placesOfGroups.merge(group, place, Math::min);
         }
-        groups.forEach((name, group) -> places.put(name, placesOfGroups.getOrDefault(group, Long.MAX_VALUE)));
     }
 
     private static String outermostSorted(String name, Set<String> ordered) {
@@ -59,12 +70,12 @@ final class MergedOrder {
     }
 
     boolean isSorted() {
-        return places.isEmpty();
+        return groups.isEmpty();
     }
 
     /** @param name of a property, or of an element of its list */
     long placeOf(String name) {
-        return isSorted() ? SORTED : KeyOrder.nearest(name, places, Long.MAX_VALUE);
+        return isSorted() ? SORTED : KeyOrder.nearest(name, groups, UNPLACED).place;
     }
 
     /** Items that share a place stay in the given order. */

@@ -1,5 +1,8 @@
 package dev.parley.coordination.config.layer;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
@@ -19,6 +22,10 @@ public final class SimilarNames {
     private final ImmutableSetMultimap<String, String> byService;
     private final List<NearMiss> services;
     private final Map<String, NearMiss> environments;
+
+    /** Whole fleets ask about the same few names, such as {@code kubernetes}. */
+    private final LoadingCache<String, Boolean> confusable =
+            CacheBuilder.newBuilder().maximumSize(256).build(CacheLoader.from(this::resemblesOtherEnvironment));
 
     /** @param layers the environments of each service */
     public SimilarNames(SetMultimap<String, String> layers) {
@@ -44,6 +51,15 @@ public final class SimilarNames {
     /** Whether any service has the environment. */
     public boolean hasEnvironment(String environment) {
         return LayerNames.isBuiltIn(environment) || byService.inverse().containsKey(environment);
+    }
+
+    /** Whether any search can find an environment for this name. It is much cheaper than the searches. */
+    public boolean isConfusableEnvironment(String environment) {
+        return confusable.getUnchecked(environment);
+    }
+
+    private boolean resemblesOtherEnvironment(String environment) {
+        return resembling(environment, environments.values()).anyMatch(known -> !known.equals(environment));
     }
 
     public Optional<String> serviceMeantBy(String service, Predicate<String> isCandidate) {

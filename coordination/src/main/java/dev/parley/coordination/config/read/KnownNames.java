@@ -19,6 +19,7 @@ import dev.parley.store.turns.Turns;
 import dev.parley.store.view.ApplicationSchemas;
 import dev.parley.store.view.ConfigEntry;
 import dev.parley.store.view.Rollouts;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -73,44 +74,51 @@ public final class KnownNames {
             List<String> environments,
             List<ConfigLayer> found,
             Predicate<Need> may) {
-        return firstUnused(
-                view, nearMisses(view, services, environments, found, may), services, LiveInstances::isComplete);
+        List<Suspect> suspects = nearMisses(view, services, environments, found, may);
+        return suspects.isEmpty()
+                ? Optional.empty()
+                : firstUnused(view, suspects.stream(), services, LiveInstances::isComplete);
     }
 
     /** As {@link #mistyped}, but whether or not all nodes respond, because a freeze is needed most when they do not. */
     public Optional<UnknownName> mistypedScope(
             StateView view, String service, List<String> environments, Predicate<Need> may) {
         List<String> services = List.of(service);
-        return firstUnused(view, nearMisses(view, services, environments, List.of(), may), services, readers -> true);
+        List<Suspect> suspects = nearMisses(view, services, environments, List.of(), may);
+        return firstUnused(view, suspects.stream(), services, readers -> true);
     }
 
-    private Stream<Suspect> nearMisses(
+    private List<Suspect> nearMisses(
             StateView view,
             List<String> services,
             List<String> environments,
             List<ConfigLayer> found,
             Predicate<Need> may) {
-        List<String> emptyServices = services.stream()
-                .filter(service -> !service.equals(LayerNames.SHARED)
-                        && found.stream().noneMatch(layer -> layer.prefix().startsWith(service + "/")))
-                .toList();
-        List<String> emptyEnvironments = environments.stream()
-                .filter(environment -> !LayerNames.isBuiltIn(environment)
-                        && found.stream().noneMatch(layer -> layer.prefix().endsWith("/" + environment + "/")))
-                .toList();
+        List<String> emptyServices = new ArrayList<>(services);
+        List<String> emptyEnvironments = new ArrayList<>(environments);
+        emptyServices.removeIf(LayerNames.SHARED::equals);
+        emptyEnvironments.removeIf(LayerNames::isBuiltIn);
+        for (ConfigLayer layer : found) {
+            emptyServices.removeIf(LayerNames.applicationOf(layer.prefix())::equals);
+            emptyEnvironments.removeIf(LayerNames.profileOf(layer.prefix())::equals);
+        }
         if (emptyServices.isEmpty() && emptyEnvironments.isEmpty()) {
-            return Stream.empty();
+            return List.of();
         }
         Predicate<String> isReadable = layer -> may.test(toRead(layer));
-        return catalog.of(view).stream()
-                .flatMap(names -> Stream.concat(
-                        emptyServices.stream()
-                                .flatMap(name -> names
-                                        .serviceMeantBy(name, isReadable)
-                                        .map(meant -> Suspect.of(true, name, Optional.of(meant)))
-                                        .stream()),
-                        emptyEnvironments.stream()
-                                .flatMap(name -> nearMiss(names, services, environments, name, isReadable).stream())));
+        List<Suspect> suspects = new ArrayList<>(0);
+        catalog.of(view).ifPresent(names -> {
+            for (String name : emptyServices) {
+                names.serviceMeantBy(name, isReadable)
+                        .ifPresent(meant -> suspects.add(Suspect.of(true, name, Optional.of(meant))));
+            }
+            for (String name : emptyEnvironments) {
+                if (names.isConfusableEnvironment(name)) {
+                    nearMiss(names, services, environments, name, isReadable).ifPresent(suspects::add);
+                }
+            }
+        });
+        return suspects;
     }
 
     /** @param active all environments of the read */
