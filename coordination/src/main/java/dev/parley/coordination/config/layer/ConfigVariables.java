@@ -70,6 +70,16 @@ public final class ConfigVariables {
                 }));
     }
 
+    /** False for a variable that {@link #elementsOf} never returns. */
+    static boolean mayBeElement(String variable) {
+        for (int at = variable.indexOf('_'); at >= 0; at = variable.indexOf('_', at + 1)) {
+            if (at + 1 < variable.length() && Character.isDigit(variable.charAt(at + 1))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The variables such as {@code HOSTS_0} and {@code HOSTS_1_PORT}, for the list {@code HOSTS}. */
     static <T> Map<String, T> elementsOf(String list, NavigableMap<String, T> variables) {
         return Maps.filterKeys(

@@ -1,5 +1,6 @@
 package dev.parley.coordination.config.layer;
 
+import com.google.common.collect.Maps;
 import dev.parley.store.config.Spellings;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -115,13 +116,15 @@ final class VariableRivals {
 
     /** The full paths of the entries of one layer whose order may decide a variable. The result does not depend on that order. */
     static Set<String> pathsAmong(Collection<Property> layer) {
-        NavigableMap<String, List<Property>> byVariable = layer.stream()
-                .collect(Collectors.groupingBy(
-                        property -> Spellings.variable(property.name()), TreeMap::new, Collectors.toList()));
+        Map<String, List<Property>> byVariable =
+                layer.stream().collect(Collectors.groupingBy(property -> Spellings.variable(property.name())));
+        NavigableMap<String, List<Property>> indexed =
+                new TreeMap<>(Maps.filterKeys(byVariable, ConfigVariables::mayBeElement));
         // Every read of a service gets here, so only the values of overlapping names are parsed.
         Map<String, List<Property>> overlapping = new HashMap<>();
         byVariable.forEach((variable, properties) -> {
-            Map<String, List<Property>> elements = ConfigVariables.elementsOf(variable, byVariable);
+            Map<String, List<Property>> elements =
+                    indexed.isEmpty() ? Map.of() : ConfigVariables.elementsOf(variable, indexed);
             if (properties.size() > 1 || !elements.isEmpty()) {
                 overlapping.put(variable, properties);
                 overlapping.putAll(elements);
