@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,15 @@ class MergedConfigTest {
 
     private static String render(ProgramForm form, MergedConfig config) {
         return Bytes.wrap(form.render(config)).utf8();
+    }
+
+    @Test
+    void aListAndAVariableForOneOfItsElementsAreRivals() {
+        assertEquals(
+                Set.of("app/0/db.hosts", "app/0/DB_HOSTS_1"),
+                merge("{'db.hosts':[1,2],'DB_HOSTS_1':3,'other':1}").rivalPaths());
+        assertEquals(Set.of(), merge("{'db.hosts':[1,2],'DB_HOSTS_1':2}").rivalPaths());
+        assertEquals(Set.of(), merge("{'db.hosts':[1,2],'DB_HOSTS_FILE':3}").rivalPaths());
     }
 
     @ParameterizedTest
