@@ -70,14 +70,9 @@ public final class ConfigVariables {
                 }));
     }
 
-    /** False for a variable that {@link #elementsOf} never returns. */
+    /** Whether the variable contains an index, as {@code HOSTS_0} does. Only such a variable can be an element of a list. */
     static boolean mayBeElement(String variable) {
-        for (int at = variable.indexOf('_'); at >= 0; at = variable.indexOf('_', at + 1)) {
-            if (at + 1 < variable.length() && Character.isDigit(variable.charAt(at + 1))) {
-                return true;
-            }
-        }
-        return false;
+        return INDEX.matcher(variable).find();
     }
 
     /** The variables such as {@code HOSTS_0} and {@code HOSTS_1_PORT}, for the list {@code HOSTS}. */

@@ -22,7 +22,7 @@ final class MergedOrder {
     /** The place of all names if no layer has an order. */
     static final long SORTED = 0;
 
-    /** The place that the names of one group share. */
+    /** Names that are served at the same place: either one listed name, or all names of a map that stays sorted. */
     private static final class Group {
         long place = Long.MAX_VALUE;
     }
@@ -42,7 +42,7 @@ final class MergedOrder {
         }
         List<Map<String, Integer>> positions =
                 orders.stream().map(KeyOrder::positions).toList();
-        // Files list nearly all names, so the sections are rarely needed.
+        // Computed on demand, because only a name that no order lists needs the set of ordered maps.
         Supplier<Set<String>> ordered = Suppliers.memoize(() -> KeyOrder.sectionsOf(
                 positions.stream().flatMap(layer -> layer.keySet().stream()).toList(), name -> name));
         groups = HashMap.newHashMap(definitions.size());

@@ -23,7 +23,7 @@ public final class SimilarNames {
     private final List<NearMiss> services;
     private final Map<String, NearMiss> environments;
 
-    /** Whole fleets ask about the same few names, such as {@code kubernetes}. */
+    /** Caches {@link #isConfusableEnvironment}, because many instances start with the same empty environment, such as {@code kubernetes}. */
     private final LoadingCache<String, Boolean> confusable =
             CacheBuilder.newBuilder().maximumSize(256).build(CacheLoader.from(this::resemblesOtherEnvironment));
 
@@ -53,7 +53,7 @@ public final class SimilarNames {
         return LayerNames.isBuiltIn(environment) || byService.inverse().containsKey(environment);
     }
 
-    /** Whether any search can find an environment for this name. It is much cheaper than the searches. */
+    /** Whether the name resembles another known environment. If not, the slower searches for the meant environment find nothing. */
     public boolean isConfusableEnvironment(String environment) {
         return confusable.getUnchecked(environment);
     }

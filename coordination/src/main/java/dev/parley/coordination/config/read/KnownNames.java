@@ -75,9 +75,7 @@ public final class KnownNames {
             List<ConfigLayer> found,
             Predicate<Need> may) {
         List<Suspect> suspects = nearMisses(view, services, environments, found, may);
-        return suspects.isEmpty()
-                ? Optional.empty()
-                : firstUnused(view, suspects.stream(), services, LiveInstances::isComplete);
+        return firstUnused(view, suspects.stream(), services, LiveInstances::isComplete);
     }
 
     /** As {@link #mistyped}, but whether or not all nodes respond, because a freeze is needed most when they do not. */
