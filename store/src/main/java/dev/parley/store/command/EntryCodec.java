@@ -33,7 +33,7 @@ import java.util.zip.CRC32C;
  */
 public final class EntryCodec {
     /** Highest level that this program reads, and writes once the cluster agreed on it. */
-    public static final int FORMAT_LEVEL = 27;
+    public static final int FORMAT_LEVEL = 28;
 
     /**
      * The level of version 1.5. The state machine keeps the rules of all lower levels, because it replays old logs. Everything else may
@@ -115,6 +115,8 @@ public final class EntryCodec {
     public static final int LEVEL_OF_SAFE_DEFAULTS = 26;
     // Layers store the order of their keys, new schemas have strict rules, and commits guard new names.
     public static final int LEVEL_OF_INTENDED_CONFIG = 27;
+    // A name is held as one kind at a time, locks may have ordinary names, and a leader can mark its term.
+    public static final int LEVEL_OF_ONE_HOLDER = 28;
 
     private static final int OPEN = 1;
     private static final int BATCH = 2;
