@@ -1,4 +1,4 @@
-"""Measures how soon a singleton's function starts on another instance, after an orderly stop and after a kill."""
+"""The benchmarks, which run for one library at a time."""
 
 import statistics
 import time
@@ -9,9 +9,12 @@ from waiting import eventually
 
 TTL = 5
 ROUNDS = 8
+SIZES = (100, 200_000)
 
 
 def succession(trial: Trial) -> None:
+    """Measures how soon a singleton's function starts on another instance, after an orderly stop and after a kill."""
+
     def began(adapter: Adapter) -> float:
         eventually("the number of terms", 1, lambda: len(adapter.events("term-began")))
         return float(adapter.events("term-began")[0]["at"])
@@ -31,3 +34,16 @@ def succession(trial: Trial) -> None:
             delays.append(began(successor) - ended)
             leader = successor
         print(f"{trial.library} after {ending}: median {statistics.median(delays):.3f} s, longest {max(delays):.3f} s\n", end="")
+
+
+def overhead(trial: Trial) -> None:
+    """Compares calls with the same requests through the language's ordinary HTTP client."""
+    adapter = trial.adapter()
+    writes = [(call, f"{trial.app}/{call}/", size) for call in ("put-ttl", "delete-prefix", "transaction", "update") for size in SIZES]
+    for call, name, size in [*writes, ("shared-lock", trial.app, 0), ("semaphore", trial.app, 0)]:
+        times = adapter.call("time", call=call, name=name, bytes=size, count=200 if size < max(SIZES) else 60)
+        library, plain = times["library"] * 1000, times["plain"] * 1000
+        print(f"{trial.library} {call} of {size} bytes: {library:.2f} ms beside {plain:.2f} ms, {library / plain:.2f} times as long")
+
+
+BENCHMARKS = {benchmark.__name__: benchmark for benchmark in (succession, overhead)}

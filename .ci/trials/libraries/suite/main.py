@@ -15,12 +15,15 @@ from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from benchmark import succession
+from benchmark import BENCHMARKS
+from calendar_cases import CALENDAR_CASES
 from cases import CASES
 from cluster import Cluster
 from coordination_cases import COORDINATION_CASES
 from ending_cases import ending_cases
+from holder_cases import HOLDER_CASES
 from job_cases import JOB_CASES, SLOW_JOB_CASES
+from key_cases import KEY_CASES
 from server_cases import server_cases
 from shared_cases import EVENTS, Parts
 from trial import Trial
@@ -141,7 +144,9 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, work: Path) -> 
         # A case cannot attach this itself, because a new schema aborts the changes that other cases are making.
         cluster.call("PUT", "/v1/config-schemas/limits/", {"type": "integer"})
         print(f"the libraries and the cluster are ready after {time.monotonic() - began:.0f} s")
-        selected = select([succession] if only == succession.__name__ else CASES + COORDINATION_CASES + JOB_CASES)
+        if only in BENCHMARKS:
+            advance(select([BENCHMARKS[only]]), 1)
+        selected = select(CASES + COORDINATION_CASES + HOLDER_CASES + JOB_CASES + CALENDAR_CASES + KEY_CASES)
         if exhaustive:
             selected += select(SLOW_JOB_CASES)
         while any(run.passed is None for run in selected):
@@ -171,7 +176,7 @@ def run_suite(libraries: list[str], only: str, exhaustive: bool, work: Path) -> 
 def main() -> int:
     parser = argparse.ArgumentParser(prog=".ci/trials/libraries/try")
     parser.add_argument("--only", default="", metavar="REGEX", help="run only the cases whose names match")
-    parser.add_argument("--benchmark", action="store_const", dest="only", const=succession.__name__, help="time a singleton's successor")
+    parser.add_argument("--benchmark", dest="only", choices=BENCHMARKS, help="time a singleton's successor, or calls beside plain HTTP")
     parser.add_argument("--all", action="store_true", help="add the whole table of endings, the slow cases of jobs, and real servers")
     parser.add_argument("libraries", nargs="*", metavar="|".join(LIBRARIES))
     arguments = parser.parse_args()

@@ -13,6 +13,7 @@ from pathlib import Path
 from cases import FIRST
 from cluster import Cluster
 from coordination_cases import coordination_hung_node, coordination_outage, list_after_compaction
+from holder_cases import endless_wait
 from programs import Adapter
 from trial import Trial
 from waiting import eventually, expect, require
@@ -180,5 +181,13 @@ EVENTS: dict[Callable[[Cluster], AbstractContextManager[None]], tuple[Callable[[
     compaction: (list_after_compaction,),
     Cluster.hung_node: (hung_node, service_hung_node, coordination_hung_node),
     Cluster.restart: (restart,),
-    Cluster.outage: (start_from_cache, start_without_cache, write_during_outage, lock_lost_in_outage, service_outage, coordination_outage),
+    Cluster.outage: (
+        start_from_cache,
+        start_without_cache,
+        write_during_outage,
+        lock_lost_in_outage,
+        endless_wait,
+        service_outage,
+        coordination_outage,
+    ),
 }
