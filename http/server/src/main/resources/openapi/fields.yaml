@@ -796,10 +796,14 @@ schemas:
   LibraryJob:
     name: The name of the job
     health: ok, failed, hanging, overdue or future
-    instance: The client that claimed the last run
-    last_due_at: When that run was due
+    instance: The client that claimed the last run, or that scheduled the first one
+    last_due_at: When the last run was due; missing until a job with a calendar has run
     next_due_at: When the next run is due, if the library has recorded it
     warning: Why the job needs attention
+  Calendar:
+    now: The time on this node's clock. Like the other fields, it is in seconds since 1970
+    due: The latest due time between the parameter from and now, both included; null if there is none, or without from
+    next: The first due time after now
   LibraryJobPage:
     items: The jobs. Keys with other content count toward the limit, so even an empty page can be followed by another
   ProcessPage:

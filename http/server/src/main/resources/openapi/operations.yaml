@@ -222,6 +222,8 @@ processes:
     {id: listProcesses, does: List the processes, query: [tag, node, state, page, read], 200: ProcessPage}
   GET /v1/jobs:
     {id: listLibraryJobs, does: List the jobs that client libraries schedule, needs: "The list shows a job to those who have `read key` on `once-per/<name>`.", query: [page, read], 200: LibraryJobPage}
+  GET /v1/calendar:
+    {id: getCalendar, does: Compute the due times of a schedule, ask: "/v1/calendar?schedule=@daily&zone=Europe/Berlin&from=1700000000", query: [schedule, zone, from, timeout], 200: Calendar}
   GET /v1/processes/<name>:
     {id: getProcess, does: Show a process, ask: /v1/processes/beat, query: [read], has status: true, 200: Process}
   GET /v1/singletons/<name>:

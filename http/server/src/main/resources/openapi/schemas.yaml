@@ -51,7 +51,7 @@ parameters:
   fold: [boolean, "Return one entry for the identical reads that a user made within a minute, with their number in repeats"]
   follow: [boolean, "If false, send only the recent lines, followed by an end event"]
   force: [boolean, "Attach the schema even if existing values violate it"]
-  from: [integer, "The revision or sequence number to start from"]
+  from: [integer, "The revision or sequence number to start from; for a calendar, the time in seconds since 1970"]
   include_leased: [boolean, "Include the keys that have a lease; once they are loaded, they no longer expire"]
   initial: [boolean, "Send the current state first"]
   key: [text, "Select only this key"]
@@ -80,6 +80,7 @@ parameters:
   reverse: [boolean, "List in descending order"]
   revision: [integer, "Read the state as of this revision"]
   room: [text, The room to enter]
+  schedule: [text, "A cron expression, such as 0 2 * * * or @daily"]
   scope: [text, "all (default), or local for the members that joined through this node"]
   secrets: [text, "sealed (default), or open to get secrets as plain text"]
   start: [text, "The start of the range, inclusive"]
@@ -97,6 +98,7 @@ parameters:
   user: [text, The name of a user]
   values: [boolean, "With effect=true, also list the values that each profile gets before and after the change"]
   wait: [duration, "Makes the watch a long poll that waits this long, 0s to 5m (default 30s if Accept asks for JSON)"]
+  zone: [text, "The time zone of the schedule, such as Europe/Berlin (default UTC)"]
 
 headers:
   If-Match: Proceed only if the object was last changed at this revision, such as "7"
@@ -309,7 +311,8 @@ schemas:
   ProcessBatch: {items: [NamedSpecification], (on_failure): text}
   BatchResult: {name: text, status: integer, (problem): Problem}
   BatchResults: {results: [BatchResult]}
-  LibraryJob: {name: text, health: text, instance: text, last_due_at: time, (next_due_at): time, (warning): text}
+  LibraryJob: {name: text, health: text, instance: text, (last_due_at): time, (next_due_at): time, (warning): text}
+  Calendar: {now: integer, due: integer or null, next: integer}
   LibraryJobPage: {revision: integer, more: boolean, next: text or null, items: [LibraryJob], (filtered): boolean}
   ProcessPage: {revision: integer, more: boolean, next: text or null, items: [Process], (filtered): boolean}
   Migration: {(node): text}

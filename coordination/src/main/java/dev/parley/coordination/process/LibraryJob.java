@@ -26,11 +26,13 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>The verdict takes the time from the leader's last tick, which is part of the state. A node that lags, or whose own clock is wrong,
  * therefore finds no job overdue that was on time.
  *
- * @param instance the client that claimed the last run
- * @param start when that run was due
+ * @param hasRun false while a job with a calendar waits for its first run
+ * @param instance the client that claimed the last run, or that scheduled the first one
+ * @param start when the last run was due, or when the first one was scheduled
  * @param next when the following run is due; libraries of version 1.2 do not record it
  */
-public record LibraryJob(String name, Health health, String instance, Instant start, Optional<Instant> next) {
+public record LibraryJob(
+        String name, Health health, boolean hasRun, String instance, Instant start, Optional<Instant> next) {
     public static final String PREFIX = "once-per/";
     public static final KeyRange KEYS = KeyRange.prefix(Bytes.utf8(PREFIX));
 
@@ -67,7 +69,8 @@ public record LibraryJob(String name, Health health, String instance, Instant st
             Optional<Instant> next = time(record.path("next"));
             String instance =
                     Texts.beginning(Texts.wellFormed(record.path("instance").asString("")), INSTANCE_CHARS_MAX);
-            return new LibraryJob(name, judge(view, name, record, start, next), instance, start, next);
+            boolean hasRun = !record.path("state").asString("").equals("scheduled");
+            return new LibraryJob(name, judge(view, name, record, start, next), hasRun, instance, start, next);
         });
     }
 
@@ -100,7 +103,9 @@ public record LibraryJob(String name, Health health, String instance, Instant st
                 Optional.of("the run due at " + start + " has not ended, and holds up the run due at "
                         + next.orElseThrow());
             case OVERDUE -> Optional.of("no instance has started the run due at " + next.orElseThrow());
-            case FUTURE -> Optional.of("the job is suspended, because its last run lies in the future, at " + start);
+            case FUTURE ->
+                Optional.of("the job is suspended, because " + (hasRun ? "its last run lies" : "it was scheduled")
+                        + " in the future, at " + start);
         };
     }
 

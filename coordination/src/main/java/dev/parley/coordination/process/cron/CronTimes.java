@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** The arguments {@code schedule} and {@code zone} of a job, and the times that they name. Pure. */
 public final class CronTimes {
+    public static final ZoneId ZONE_DEFAULT = ZoneOffset.UTC;
+
     private static final int TEXT_CHARS_MAX = 256;
 
     private final String expression;
@@ -20,6 +22,14 @@ public final class CronTimes {
         this.expression = expression;
         this.zone = zone;
         this.schedule = Schedule.parse(expression, zone);
+    }
+
+    /** @throws IllegalArgumentException if the expression is malformed; the message says why */
+    public static CronTimes parse(String expression, ZoneId zone) {
+        if (expression.length() > TEXT_CHARS_MAX) {
+            throw new IllegalArgumentException("it is longer than " + TEXT_CHARS_MAX + " characters");
+        }
+        return new CronTimes(expression, zone);
     }
 
     /** Empty unless the specification is a job with a valid schedule. */
@@ -44,16 +54,23 @@ public final class CronTimes {
     private static ZoneId zone(ArgumentReader arguments) {
         Optional<String> zone = arguments.optionalText("zone", TEXT_CHARS_MAX);
         try {
-            return zone.map(ZoneId::of).orElse(ZoneOffset.UTC);
+            return zone.map(ZoneId::of).orElse(ZONE_DEFAULT);
         } catch (DateTimeException unknown) {
             arguments.fault("/zone", "must be a time zone such as Europe/Berlin");
-            return ZoneOffset.UTC;
+            return ZONE_DEFAULT;
         }
     }
 
     /** When the next run is due; empty if none ever is. */
     public Optional<Instant> after(Instant moment) {
         return schedule.after(moment);
+    }
+
+    /** The latest due time between two moments, both included. The work is logarithmic in their distance. */
+    public Optional<Instant> latest(Instant from, Instant to) {
+        return schedule.after(from.minusNanos(1))
+                .filter(first -> !first.isAfter(to))
+                .map(first -> schedule.lastBefore(Instant.ofEpochSecond(to.getEpochSecond() + 1), first));
     }
 
     /** Whether the expression names times, but none of them will ever come, as on 30 February. */

@@ -88,6 +88,7 @@ import dev.parley.http.api.overview.ConfigOverviewResource;
 import dev.parley.http.api.plan.ConfigPlanResource;
 import dev.parley.http.api.plan.ConfigRollbackResource;
 import dev.parley.http.api.poll.LongPoll;
+import dev.parley.http.api.process.CalendarResource;
 import dev.parley.http.api.process.LibraryJobResource;
 import dev.parley.http.api.process.ProcessBatch;
 import dev.parley.http.api.process.ProcessLogs;
@@ -243,6 +244,7 @@ public final class Routes implements Protocol {
                 new ProcessResource(
                         node.processes(), processWait, node.environment().epochMillis()),
                 new LibraryJobResource(),
+                new CalendarResource(node.environment().epochMillis()),
                 new HoldingsResource(gossip.groups(), node.environment().epochMillis()),
                 new AccessResource(access, remaining),
                 new TokenResource(config.cluster(), node.environment(), remaining),

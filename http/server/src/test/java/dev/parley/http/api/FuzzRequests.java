@@ -51,6 +51,7 @@ final class FuzzRequests {
             "/v1/processes/p:update",
             "/v1/processes/p:run",
             "/v1/jobs",
+            "/v1/calendar",
             "/v1/config-protections",
             "/v1/config-freezes",
             "/v1/config-reviews",

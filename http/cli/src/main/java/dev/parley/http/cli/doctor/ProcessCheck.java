@@ -66,15 +66,15 @@ final class ProcessCheck {
     private static Diagnosis diagnoseLibraryJob(JsonNode job) {
         String name = Fields.cell(job.path("name"));
         String instance = Fields.cell(job.path("instance"));
+        String where = (job.has("last_due_at") ? "the job last ran on " : "the job was scheduled by ") + instance;
         String delete = "delete its record with: parley kv del once-per/" + name;
         String retire = "if the job was retired, " + delete;
         List<String> steps =
                 switch (job.path("health").asString("")) {
                     case "future" -> List.of("correct the nodes' clocks, then " + delete);
                     case "hanging" -> List.of("restart the instance " + instance + ", or give the job a longer period");
-                    case "overdue" ->
-                        List.of("start an instance of the service; the job last ran on " + instance, retire);
-                    default -> List.of("read the service's log; the job last ran on " + instance, retire);
+                    case "overdue" -> List.of("start an instance of the service; " + where, retire);
+                    default -> List.of("read the service's log; " + where, retire);
                 };
         return new Diagnosis(Diagnosis.Level.WARNING, "job " + name + ": " + Fields.cell(job.path("warning")), steps);
     }

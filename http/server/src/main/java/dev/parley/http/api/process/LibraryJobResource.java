@@ -76,7 +76,9 @@ public final class LibraryJobResource implements Resource {
         json.object().name("name").text(job.name());
         json.name("health").text(job.health().text());
         json.name("instance").text(job.instance());
-        json.name("last_due_at").text(Times.format(job.start().toEpochMilli()));
+        if (job.hasRun()) {
+            json.name("last_due_at").text(Times.format(job.start().toEpochMilli()));
+        }
         job.next().ifPresent(next -> json.name("next_due_at").text(Times.format(next.toEpochMilli())));
         job.warning().ifPresent(warning -> json.name("warning").text(warning));
         json.end();

@@ -47,6 +47,7 @@ final class RightsMatrixTest {
             Map.entry("DELETE /v1/kv", "prefix=app/"),
             Map.entry("DELETE /v1/access/tokens", "user=somebody"),
             Map.entry("DELETE /v1/access/users/<name>/holdings", "kind=leases"),
+            Map.entry("GET /v1/calendar", "schedule=@daily"),
             Map.entry("GET /v1/export", "prefix=app/"),
             Map.entry("GET /v1/watch", "prefix=app/"),
             Map.entry("GET /v1/config", "prefix=app/"),

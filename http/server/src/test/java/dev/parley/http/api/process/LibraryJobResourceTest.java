@@ -93,6 +93,17 @@ final class LibraryJobResourceTest {
     }
 
     @Test
+    void aJobThatWaitsForItsFirstRunHasNoLastOne() {
+        assertHealth("overdue", PAST, ",'state':'scheduled','next':" + PAST);
+        assertHealth("future", FUTURE, ",'state':'scheduled','next':" + FUTURE);
+        assertTrue(server.get("/v1/jobs").body().contains("it was scheduled in the future"));
+        assertHealth("ok", PAST, ",'state':'scheduled','next':" + FUTURE);
+
+        JsonNode job = server.get("/v1/jobs").json().path("items").path(0);
+        assertTrue(job.has("next_due_at") && !job.has("last_due_at"), job::toString);
+    }
+
+    @Test
     void foreignContentHidesNoJob() {
         List<String> values = List.of(
                 "",
