@@ -98,7 +98,9 @@ public record ClientRequest(String method, String target, Map<String, String> he
 
     /** Escapes everything that could mean something else in a path or a query. */
     public static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A");
     }
 
     /** As {@link #encode}, but slashes stay; dots would be taken for a way through the path. */

@@ -45,6 +45,26 @@ public final class Failover {
         return execute(request.withPathCheck(), timeouts, false, forRetry);
     }
 
+    /** Like {@link #send}, for a route that only the upgraded nodes have. It fails with 404 only after it has asked every node. */
+    public NodeResponse sendToUpgraded(ClientRequest request, RequestTimeouts timeouts) {
+        int first = current.get();
+        for (int offset = 0; ; offset++) {
+            var route = offset == 0
+                    ? this
+                    : new Failover(nodes, transport, new AtomicInteger((first + offset) % nodes.size()));
+            try {
+                return route.send(request, timeouts);
+            } catch (RequestFailure failure) {
+                if (offset == nodes.size() - 1
+                        || failure.rejection()
+                                .filter(refusal -> refusal.status() == 404)
+                                .isEmpty()) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
     /** Like {@link #send}, but returns the body as a stream. Reading from the stream fails if the node goes silent. */
     public NodeResponse open(ClientRequest request, RequestTimeouts timeouts) {
         return execute(request.withPathCheck(), timeouts, true, UnaryOperator.identity());

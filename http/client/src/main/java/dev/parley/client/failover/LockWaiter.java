@@ -33,6 +33,11 @@ public final class LockWaiter {
     /** The request that enters the queue. It is repeated unchanged until a node has answered it. */
     private @Nullable ClientRequest entry;
 
+    /** When {@link #entry} was created, and so before any grant that it gets. */
+    private long enteredNanos;
+
+    private String ownFence = "";
+    private boolean isFencedOut;
     private volatile @Nullable LeaseRenewer place;
     private volatile boolean withdrawn;
     private boolean hasQueued;
@@ -46,24 +51,45 @@ public final class LockWaiter {
             Failover failover, String kind, String name, ObjectNode claim, Duration ttl, RequestTimeouts timeouts) {
         this.failover = failover;
         this.path = "/v1/" + kind + "s/" + ClientRequest.encode(name);
-        this.fencePrefix = (kind.equals("lock") ? "" : kind + "/") + name + ":";
+        this.fencePrefix = (kind.equals("lock") ? "" : kind + "/") + ClientRequest.encode(name) + ":";
         this.claim = claim;
         this.ttl = ttl;
         this.timeouts = timeouts;
     }
 
-    /** Like {@link #acquire}, and then renews the lease, because the grant may have been made long before its response arrived. */
-    public Grant hold(Duration wait) {
-        return withdrawingOnFailure(() -> awaitRenewedGrant(wait));
+    /** Sends a fence with the acquisition, as the program of a process does for its own name. If the fence has ended, the wait fails. */
+    public LockWaiter fencedBy(String fence) {
+        ownFence = fence;
+        return this;
     }
 
-    private Grant awaitRenewedGrant(Duration wait) {
+    /** Whether the wait has failed because the fence of {@link #fencedBy} has ended. */
+    public boolean isFencedOut() {
+        return isFencedOut;
+    }
+
+    /** Like {@link #acquire}, and then renews the lease, because the grant may have been made long before its response arrived. */
+    public Grant hold(Duration wait) {
+        return hold(wait, Duration.ZERO);
+    }
+
+    /** @param freshness a grant that needed no queue and arrives within this time is not renewed, which saves a request */
+    public Grant hold(Duration wait, Duration freshness) {
+        return withdrawingOnFailure(() -> awaitRenewedGrant(wait, freshness));
+    }
+
+    private Grant awaitRenewedGrant(Duration wait, Duration freshness) {
         long began = System.nanoTime();
         while (true) {
             JsonNode grant = awaitGrant(remaining(wait, began));
             String fence = fencePrefix + grant.path("token").asString("");
             var lease = new LeaseRenewer(failover, grant.path("lease").asString(""), ttl, fence);
+            boolean isFresh = place == null && ownsLease() && System.nanoTime() - enteredNanos < freshness.toNanos();
             place = lease;
+            if (isFresh) {
+                lease.renewedAt(enteredNanos);
+                return new Grant(grant, fence, lease);
+            }
             try {
                 lease.renew(timeouts.isOnePass() ? timeouts.attempt() : timeouts.total());
                 return new Grant(grant, fence, lease);
@@ -142,6 +168,7 @@ public final class LockWaiter {
     private NodeResponse enter(Duration left) {
         Duration wait = RequestTimeouts.min(left, WAIT_MAX);
         if (entry == null) {
+            enteredNanos = System.nanoTime();
             ObjectNode body = ownsLease() ? claim.deepCopy().put("ttl", ttl.toMillis() + "ms") : claim.deepCopy();
             entry = request(body, wait.toMillis(), 0)
                     .with(ClientRequest.IDEMPOTENCY_KEY, failover.transport().newIdempotencyKey());
@@ -149,7 +176,7 @@ public final class LockWaiter {
         }
         long sent = System.nanoTime();
         try {
-            return failover.send(
+            return ask(
                     entry,
                     new RequestTimeouts(
                             Duration.ZERO,
@@ -173,24 +200,39 @@ public final class LockWaiter {
         long waitMillis = Math.max(RequestTimeouts.min(left, WAIT_MAX).toMillis(), 1);
         ClientRequest request = request(claim.deepCopy().put("lease", lease.id()), waitMillis, seconds);
         Duration round = RequestTimeouts.min(left, Duration.ofSeconds(seconds));
-        return failover.send(
-                request, RequestTimeouts.onePass(RequestTimeouts.ATTEMPT_MAX).holding(round));
+        return ask(request, RequestTimeouts.onePass(RequestTimeouts.ATTEMPT_MAX).holding(round));
+    }
+
+    private NodeResponse ask(ClientRequest request, RequestTimeouts limits) {
+        try {
+            return failover.send(request, limits);
+        } catch (RequestFailure failure) {
+            isFencedOut = failure.is("fenced");
+            throw failure;
+        }
     }
 
     private ClientRequest request(ObjectNode body, long waitMillis, long roundSeconds) {
-        return ClientRequest.again("POST", path, ClientRequest.json(body.put("wait", waitMillis + "ms")))
+        ClientRequest request = ClientRequest.again(
+                        "POST", path, ClientRequest.json(body.put("wait", waitMillis + "ms")))
                 .with("Content-Type", "application/json")
                 .with("Prefer", "respond-async, wait=" + roundSeconds);
+        return ownFence.isEmpty() ? request : request.with("Parley-Fence", ownFence);
     }
 
     /** Prepares the next attempt, or throws the failure if the wait is over. */
     private void recover(RequestFailure failure, Duration left) {
+        if (isFencedOut) {
+            throw failure;
+        }
         boolean lostPlace = failure.is("lock-held") || (ownsLease() && LeaseRenewer.hasEnded(failure));
         if (lostPlace) {
             place = null;
             entry = null;
         }
-        boolean mayContinue = lostPlace || (hasQueued && failure.isTemporary());
+        // A command that has never reached a node fails at once, because its address may be wrong.
+        boolean outlastsOutage = hasQueued || !timeouts.isOnePass();
+        boolean mayContinue = lostPlace || (outlastsOutage && failure.isTemporary());
         if (withdrawn || left.isZero() || !mayContinue) {
             if (place != null && !ownsLease() && failure.isTemporary()) {
                 throw new RequestFailure(
@@ -217,7 +259,8 @@ public final class LockWaiter {
     }
 
     private static Duration remaining(Duration wait, long beganNanos) {
-        Duration left = wait.minusNanos(System.nanoTime() - beganNanos);
-        return left.toMillis() <= 0 ? Duration.ZERO : left;
+        Duration left = wait.isNegative() ? Duration.ZERO : wait.minusNanos(System.nanoTime() - beganNanos);
+        // Converting the wait to milliseconds would overflow for ChronoUnit.FOREVER.
+        return left.compareTo(Duration.ofMillis(1)) < 0 ? Duration.ZERO : left;
     }
 }
