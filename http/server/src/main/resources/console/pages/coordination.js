@@ -60,7 +60,7 @@ export function open({ root, params, signal, go }) {
     const next = item.waiting[0];
     const done = await confirm({
       title: `Release ${item.name}?`,
-      text: `${whoOf(holder)} is not notified, and may continue as if it still held ${item.name}. Its writes with the fence ${kind.fence}${item.name}:${holder.token} will be refused, but writes without a fence will still succeed. `
+      text: `${whoOf(holder)} is not notified, and may continue as if it still held ${item.name}. Its writes with the fence ${kind.fence}${encodeURIComponent(item.name)}:${holder.token} will be refused, but writes without a fence will still succeed. `
         + (next ? `${whoOf(next)} is next in the queue.` : 'Nobody is waiting.'),
       action: 'Release',
       act: () => write('DELETE', at(`/v1/${kind.name}`, item.name, 'holders', holder.token)),

@@ -2,10 +2,10 @@ package dev.parley.coordination.process;
 
 import dev.parley.coordination.json.JsonLimits;
 import dev.parley.store.command.Submission;
-import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
+import dev.parley.store.data.LockName;
 import dev.parley.store.data.MapView;
 import dev.parley.store.data.Texts;
 import dev.parley.store.view.ClusterClock;
@@ -59,7 +59,8 @@ public record LibraryJob(
 
     /** The name of the job that a key in {@link #KEYS} would belong to. Empty if no job can have that key. */
     public static Optional<String> nameOf(Key key) {
-        return Optional.of(key.toString().substring(PREFIX.length())).filter(Bounds::isName);
+        return Optional.of(key.toString().substring(PREFIX.length()))
+                .filter(name -> key.isText() && LockName.isValid(name));
     }
 
     /** Empty if the value is not the record of a job. */

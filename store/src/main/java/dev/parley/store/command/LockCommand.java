@@ -15,6 +15,11 @@ public sealed interface LockCommand extends Command.ClientCommand {
         return List.of();
     }
 
+    /** Older nodes take an entry for damaged if its lock has a name that a process could not have. */
+    private static int levelOf(String name) {
+        return Bounds.isName(name) ? EntryCodec.LOWEST_LEVEL : EntryCodec.LEVEL_OF_ONE_HOLDER;
+    }
+
     /**
      * Asks for permits of a lock. An exclusive lock and an election take all of them.
      *
@@ -38,6 +43,11 @@ public sealed interface LockCommand extends Command.ClientCommand {
         public Acquire under(long existing) {
             return new Acquire(lock, owner, new LeaseChoice.Existing(existing), permits, limit, value, queue);
         }
+
+        @Override
+        public int sinceLevel() {
+            return levelOf(lock.name());
+        }
     }
 
     /**
@@ -55,6 +65,11 @@ public sealed interface LockCommand extends Command.ClientCommand {
         public Space space() {
             return Space.NONE;
         }
+
+        @Override
+        public int sinceLevel() {
+            return levelOf(lock.name());
+        }
     }
 
     /** Lets go what was granted with this token; those who wait get it. */
@@ -63,6 +78,11 @@ public sealed interface LockCommand extends Command.ClientCommand {
         public Space space() {
             return Space.NONE;
         }
+
+        @Override
+        public int sinceLevel() {
+            return levelOf(lock.name());
+        }
     }
 
     /** Changes what the leader of an election says of itself. */
@@ -70,26 +90,41 @@ public sealed interface LockCommand extends Command.ClientCommand {
         public SetCandidateValue {
             Bounds.size("value", value, Limits.CANDIDATE_VALUE_BYTES_MAX);
         }
+
+        @Override
+        public int sinceLevel() {
+            return levelOf(lock.name());
+        }
     }
 
     /** From now on writes below {@code prefix} need a fence of this lock. */
     record PutGuard(String lock, String id, Bytes prefix) implements LockCommand {
         public PutGuard {
-            Bounds.name(lock);
+            LockName.requireValid(lock);
             Bounds.name(id);
             Bounds.size("prefix", prefix, Key.SIZE_BYTES_MAX);
+        }
+
+        @Override
+        public int sinceLevel() {
+            return levelOf(lock);
         }
     }
 
     record DeleteGuard(String lock, String id) implements LockCommand {
         public DeleteGuard {
-            Bounds.name(lock);
+            LockName.requireValid(lock);
             Bounds.name(id);
         }
 
         @Override
         public Space space() {
             return Space.FOR_A_WHILE;
+        }
+
+        @Override
+        public int sinceLevel() {
+            return levelOf(lock);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.parley.store.state;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.ClientCommand;
 import dev.parley.store.command.Command.Operation;
+import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.EtcdTransaction;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
@@ -18,14 +19,18 @@ import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.data.Version;
 import dev.parley.store.view.Leases;
+import dev.parley.store.view.Locks;
+import dev.parley.store.view.Processes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Guards make fences mandatory: a write below the prefix must bring a fence of the guard's lock. The cluster itself is
- * exempt, so a lease that expires takes its keys along; a client that ends one is not.
+ * Guards make fences mandatory: a write below the prefix must bring a fence of the guard's lock, or of the singleton of that name.
+ * The cluster itself is exempt, so a lease that expires takes its keys along; a client that ends one is not.
  */
 public final class Guards {
     private Guards() {}
@@ -35,7 +40,7 @@ public final class Guards {
 
     /** The guards of a lock, in the order of their ids. */
     public static List<Guard> of(MapView view, String lock, long revision) {
-        return scan(view, KeyRange.prefix(Bytes.utf8(lock + "/")), revision);
+        return scan(view, KeyRange.prefix(Bytes.utf8(LockName.segment(lock) + "/")), revision);
     }
 
     /** All of them; at most {@link CountedLimit#GUARDS}. */
@@ -48,7 +53,8 @@ public final class Guards {
         view.scan(Keyspace.GUARD, range, revision, false, (key, live) -> {
             String name = key.toString();
             int slash = name.indexOf('/');
-            guards.add(new Guard(name.substring(0, slash), name.substring(slash + 1), live.value()));
+            guards.add(
+                    new Guard(LockName.ofSegment(name.substring(0, slash)), name.substring(slash + 1), live.value()));
             return true;
         });
         return List.copyOf(guards);
@@ -60,7 +66,12 @@ public final class Guards {
         if (guards.isEmpty()) {
             return Optional.empty(); // every write comes through here, and most clusters have none
         }
-        Predicate<Guard> lacksFence = guard -> fences.stream().noneMatch(fence -> isOf(fence, guard));
+        Set<String> opened = fences.stream()
+                .filter(fence -> guards.stream().anyMatch(guard -> guard.lock().equals(fence.name())))
+                .filter(fence -> opensGuards(run, fence))
+                .map(Fence::name)
+                .collect(Collectors.toSet());
+        Predicate<Guard> lacksFence = guard -> !opened.contains(guard.lock());
         if (guards.stream().noneMatch(lacksFence)) {
             return Optional.empty();
         }
@@ -70,8 +81,37 @@ public final class Guards {
                 .map(guard -> new Outcome.Guarded(guard.lock(), guard.prefix()));
     }
 
-    private static boolean isOf(Fence fence, Guard guard) {
-        return fence.kind().equals(LockName.Kind.LOCK.text()) && fence.name().equals(guard.lock());
+    /** A fence that is no longer held passes here, so that its sender is refused as fenced and learns of its loss. */
+    private static boolean opensGuards(BatchContext run, Fence fence) {
+        if (fence.kind().equals(LockName.Kind.LOCK.text())) {
+            return true;
+        }
+        boolean isTerm = fence.kind().equals(LockName.Kind.ELECTION.text())
+                || fence.kind().equals(Processes.FENCE);
+        return isTerm
+                && run.formatLevel() >= EntryCodec.LEVEL_OF_ONE_HOLDER
+                && (!Locks.isHeld(run.map(), fence) || isSoleWriter(run.map(), fence));
+    }
+
+    /**
+     * Several kinds can hold a name at once: holders from before format level 28, and a process with its own program. Only one of them may
+     * write, so the lock comes first, then the election, and then the process.
+     */
+    private static boolean isSoleWriter(MapView view, Fence term) {
+        if (hasHolder(view, LockName.Kind.LOCK, term.name())) {
+            return false;
+        }
+        return !term.kind().equals(Processes.FENCE)
+                || (!hasHolder(view, LockName.Kind.ELECTION, term.name())
+                        && Processes.find(view, term.name())
+                                .filter(process -> process.specification().isSingleton())
+                                .isPresent());
+    }
+
+    private static boolean hasHolder(MapView view, LockName.Kind kind, String name) {
+        return Locks.find(view, new LockName(kind, name))
+                .filter(lock -> !lock.holders().isEmpty())
+                .isPresent();
     }
 
     /** What the state says of the keys that a command writes. */
@@ -93,7 +133,7 @@ public final class Guards {
     }
 
     static Outcome put(BatchContext run, String author, LockCommand.PutGuard put) {
-        Key key = keyOf(put.lock(), put.id());
+        Key key = LockName.guardKey(put.lock(), put.id());
         boolean isNew = run.map().liveAt(Keyspace.GUARD, key, run.revision()).isEmpty();
         long count = SystemKeys.number(run.map(), SystemKeys.GUARD_COUNT, 0);
         Optional<Outcome> full = isNew ? run.limitRefusal(CountedLimit.GUARDS) : Optional.empty();
@@ -111,7 +151,7 @@ public final class Guards {
     }
 
     static Outcome delete(BatchContext run, String author, LockCommand.DeleteGuard delete) {
-        Key key = keyOf(delete.lock(), delete.id());
+        Key key = LockName.guardKey(delete.lock(), delete.id());
         if (run.map().liveAt(Keyspace.GUARD, key, run.revision()).isEmpty()) {
             return new Outcome.GuardUnknown(delete.lock(), delete.id());
         }
@@ -122,9 +162,5 @@ public final class Guards {
         run.commit(author, List.of(new Change(Keyspace.GUARD, key)));
         run.guardsChanged();
         return new Outcome.Acknowledged();
-    }
-
-    private static Key keyOf(String lock, String id) {
-        return Key.of(lock + "/" + id);
     }
 }

@@ -230,7 +230,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
     /** Whoever changes or deletes a guard opens the keys that it guards. */
     private List<Need> ofGuard(String lock, String id) {
         Need change = Need.of(Verb.WRITE, AccessKind.LOCK, lock);
-        return view.liveAt(Keyspace.GUARD, Key.of(lock + "/" + id), revision)
+        return view.liveAt(Keyspace.GUARD, LockName.guardKey(lock, id), revision)
                 .map(guard -> List.of(change, write(KeyRange.prefix(guard.value()))))
                 .orElse(List.of(change));
     }

@@ -4,7 +4,6 @@ import dev.parley.store.command.Outcome;
 import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
-import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.KeyRange;
@@ -59,9 +58,10 @@ public final class Locks {
     /** Visits those of a kind in the order of their names. @param after the name to go on from; empty: from the first */
     public static void visit(MapView view, LockName.Kind kind, String after, Visitor visitor) {
         Bytes prefix = SystemKeys.locks(kind);
+        Bytes last = Bytes.utf8(prefix.utf8() + after);
         view.cells(prefix, (cell, content) -> {
             String name = cell.utf8().substring(prefix.size());
-            return name.compareTo(after) <= 0 || visitor.visit(new LockName(kind, name), decode(content));
+            return cell.compareTo(last) <= 0 || visitor.visit(new LockName(kind, name), decode(content));
         });
     }
 
@@ -76,7 +76,7 @@ public final class Locks {
         List<Holder> holders = new ArrayList<>();
         Bytes prefix = name.prefix();
         view.scan(Keyspace.LOCK, KeyRange.prefix(prefix), revision, false, (key, live) -> {
-            String rest = key.toString().substring(prefix.size());
+            String rest = key.toString().substring(prefix.utf8().length());
             int slash = rest.indexOf('/');
             holders.add(decode(live, Long.parseLong(rest.substring(0, slash)), rest.substring(slash + 1)));
             return true;
@@ -90,7 +90,7 @@ public final class Locks {
             return Processes.isHeld(view, fence.name(), fence.token());
         }
         return LockName.Kind.ofText(fence.kind())
-                .filter(kind -> Bounds.isName(fence.name()))
+                .filter(kind -> LockName.isValid(fence.name()))
                 .flatMap(kind -> view.cell(SystemKeys.lock(new LockName(kind, fence.name()))))
                 .map(content -> {
                     BinaryReader in = new BinaryReader(content);

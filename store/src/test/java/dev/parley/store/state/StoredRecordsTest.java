@@ -73,7 +73,7 @@ final class StoredRecordsTest {
             data.LedgerEntry.content data.LockName.grantKey data.RevisionRecord.encode data.SystemKeys.putNumber data.VersionCodec.encode
             proof.HashingStateMap$ProofState.encode proof.HistoryChain.encode proof.RevisionGap.put
             rollout.PathTrail.encode rollout.Pick.store rollout.QueryVerdict.encode
-            state.CanaryHandler.forgetDepartures state.ConfigAckHandler.keyOf state.Guards.keyOf state.TokenSweep.tick
+            state.CanaryHandler.forgetDepartures state.ConfigAckHandler.keyOf data.LockName.guardKey state.TokenSweep.tick
             view.Access.encode view.Access.putState view.Access$Family.keyOf view.ClusterEvents.encode view.ClusterEvents$Ring.writeTo
             view.ConfigAck.encode view.ConfigEntry.encode view.ConfigProposal.encode view.ConfigProposal.keyOf
             view.ConfigProposals.putPending view.ConfigProposals.putVotes view.Hooks.encode view.Hooks$LastResult.encode

@@ -3,7 +3,7 @@ package dev.parley.http.message;
 import dev.parley.store.data.Bytes;
 import java.util.regex.Pattern;
 
-/** Reads the names of locks, guards and other resources that are one segment of a path. */
+/** Reads the names of processes, guards and other resources that are one segment of a path. */
 public final class ResourceNames {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
@@ -12,7 +12,7 @@ public final class ResourceNames {
                     + " letter or digit.";
 
     private static final Pattern BELOW_A_NAME = Pattern.compile(
-            "/v1/(locks|semaphores|elections|processes|hooks|ledgers|channels|groups|chat/rooms|access/users|access/roles)/[^/]+/.+");
+            "/v1/(processes|hooks|ledgers|channels|groups|chat/rooms|access/users|access/roles)/[^/]+/.+");
 
     private ResourceNames() {}
 

@@ -2,6 +2,7 @@ package dev.parley.http.server;
 
 import dev.parley.coordination.text.Nearest;
 import dev.parley.http.api.route.Route;
+import dev.parley.http.message.LockPaths;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
@@ -70,7 +71,8 @@ final class NextRequests {
         String slashHint = ResourceNames.slashHint(path);
         String advice = slashHint.isEmpty()
                 ? " "
-                        + sibling(path, routes)
+                        + LockPaths.slashAdvice(path)
+                                .or(() -> sibling(path, routes))
                                 .or(() -> guess(method, path))
                                 .or(() -> nearest(path, routes))
                                 .orElse(OVERVIEW)

@@ -39,8 +39,8 @@ class RefusalCausesTest {
 
     @Test
     void aSlashInANameIsNamedAsTheCause() {
-        assertDetail("cannot contain a slash", server.post("/v1/locks/jobs/nightly", "{}"));
-        assertDetail("A name must be 1 to 128", server.post("/v1/locks/jobs%2Fnightly", "{}"));
+        assertDetail("cannot contain a slash", server.post("/v1/ledgers/jobs/nightly", "{}"));
+        assertDetail("A name must be 1 to 128", server.get("/v1/processes/jobs%2Fnightly"));
     }
 
     @Test

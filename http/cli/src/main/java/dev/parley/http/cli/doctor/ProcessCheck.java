@@ -1,6 +1,7 @@
 package dev.parley.http.cli.doctor;
 
 import dev.parley.http.cli.shared.output.Fields;
+import dev.parley.http.cli.shared.terminal.ShellWords;
 import dev.parley.http.message.Percent;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +68,8 @@ final class ProcessCheck {
         String name = Fields.cell(job.path("name"));
         String instance = Fields.cell(job.path("instance"));
         String where = (job.has("last_due_at") ? "the job last ran on " : "the job was scheduled by ") + instance;
-        String delete = "delete its record with: parley kv del once-per/" + name;
+        String delete = "delete its record with: parley kv del "
+                + ShellWords.quote("once-per/" + job.path("name").asString(""));
         String retire = "if the job was retired, " + delete;
         List<String> steps =
                 switch (job.path("health").asString("")) {

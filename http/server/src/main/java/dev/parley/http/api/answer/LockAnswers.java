@@ -2,11 +2,13 @@ package dev.parley.http.api.answer;
 
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.LockPaths;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Lock.Claim;
 import dev.parley.store.data.Lock.Holder;
@@ -44,7 +46,9 @@ public final class LockAnswers {
                 .revision(granted.fresh() ? holder.token() : revision);
         return granted.fresh()
                 ? answer.header(
-                        "Location", "/v1/" + name.kind().text() + "s/" + name.name() + "/holders/" + holder.token())
+                        "Location",
+                        "/v1/" + name.kind().text() + "s/" + LockPaths.encode(name.name()) + "/holders/"
+                                + holder.token())
                 : answer;
     }
 
@@ -55,7 +59,9 @@ public final class LockAnswers {
         json.name("prefix").utf8(put.prefix().unsafeArray());
         json.name("revision").number(revision);
         Answer answer = Answer.json(created ? 201 : 200, json.end()).revision(revision);
-        return created ? answer.header("Location", "/v1/locks/" + put.lock() + "/guards/" + put.id()) : answer;
+        return created
+                ? answer.header("Location", "/v1/locks/" + LockPaths.encode(put.lock()) + "/guards/" + put.id())
+                : answer;
     }
 
     static Problem problem(Outcome.LockRefused refused, Command command) {
@@ -74,17 +80,22 @@ public final class LockAnswers {
                                 lock + " is already in use with a limit of " + limit
                                         + ". All of its clients must use the same limit.")
                         .with("limit", limit);
-            case Outcome.Guarded guarded ->
-                Problem.of(
-                                ProblemType.GUARDED,
-                                "Parley-Fence",
-                                "Keys with the prefix " + guarded.prefix() + " are guarded by the lock "
-                                        + guarded.lock()
-                                        + ". Acquire the lock, and send its fencing token in the Parley-Fence header.")
-                        .with(json -> json.name("lock").text(guarded.lock()));
+            case Outcome.Guarded guarded -> guarded(guarded);
             case Outcome.GuardUnknown(String lock, String id) ->
                 Problem.of(ProblemType.NO_SUCH_GUARD, "Lock " + lock + " has no guard " + id + ".");
         };
+    }
+
+    private static Problem guarded(Outcome.Guarded guarded) {
+        String fence = LockPaths.encode(guarded.lock()) + ":<token>";
+        return Problem.of(
+                        ProblemType.GUARDED,
+                        "Parley-Fence",
+                        "Keys with the prefix " + guarded.prefix() + " are guarded by the lock " + guarded.lock()
+                                + ". Acquire the lock, and send Parley-Fence: " + fence
+                                + ". While nobody holds the lock, the singleton of that name may send election/" + fence
+                                + (Bounds.isName(guarded.lock()) ? " or process/" + fence : "") + " instead.")
+                .with(json -> json.name("lock").text(guarded.lock()));
     }
 
     private static Problem held(LockName.Kind kind, List<Holder> holders, List<Waiter> waiting) {

@@ -2,7 +2,7 @@ package dev.parley.http.api.caller;
 
 import dev.parley.http.api.answer.Outcomes;
 import dev.parley.http.message.Answer;
-import dev.parley.http.message.Numbers;
+import dev.parley.http.message.FenceText;
 import dev.parley.http.message.Percent;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.Request;
@@ -26,21 +26,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** The headers of a write: {@code Parley-Author}, {@code Parley-Comment}, {@code Idempotency-Key} and {@code Parley-Fence}. */
 public record WriteHeaders(
         String author, String comment, Optional<String> idempotencyKey, List<Submission.Fence> fences) {
 
     public static final String COMMENT = "Parley-Comment";
-    public static final String FENCE = "Parley-Fence";
+    public static final String FENCE = FenceText.HEADER;
     public static final int IDEMPOTENCY_KEY_CHARS_MAX = 255;
     static final int AUTHOR_CHARS_MAX = 128;
     static final int COMMENT_CHARS_MAX = 1_000;
 
     private static final WriteHeaders NONE = new WriteHeaders("", "", Optional.empty(), List.of());
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
-    private static final List<String> KINDS = List.of("lock", "semaphore", "election", "process");
 
     /** Headers that change what a request means. They belong to the fingerprint by which a repeated request is recognized. */
     private static final List<String> MEANINGFUL = List.of("Content-Type", "If-Match", "If-None-Match", "Parley-Fence");
@@ -55,9 +52,13 @@ public record WriteHeaders(
                 : new WriteHeaders(author(request), comment(request), idempotencyKey(request), fences(request));
     }
 
-    /** Jetty makes one character of each byte. Clients send UTF-8, and some ISO 8859-1, the former default of HTTP. */
     private static String text(Request request, String header) {
-        byte[] sent = request.header(header).orElse("").getBytes(StandardCharsets.ISO_8859_1);
+        return decoded(request.header(header).orElse(""));
+    }
+
+    /** Jetty makes one character of each byte. Clients send UTF-8, and some ISO 8859-1, the former default of HTTP. */
+    private static String decoded(String line) {
+        byte[] sent = line.getBytes(StandardCharsets.ISO_8859_1);
         return new String(sent, TextEncoding.isUtf8(sent) ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
     }
 
@@ -98,8 +99,8 @@ public record WriteHeaders(
     private static List<Submission.Fence> fences(Request request) {
         List<Submission.Fence> fences = new ArrayList<>();
         for (String line : request.headerLines("Parley-Fence")) {
-            for (String fence : line.split(",", -1)) {
-                fences.add(fence(fence.strip()));
+            for (String fence : decoded(line).split(",", -1)) {
+                fences.add(FenceText.parse(fence.strip()));
             }
         }
         if (fences.size() > Limits.FENCES_PER_COMMAND_MAX) {
@@ -116,21 +117,6 @@ public record WriteHeaders(
                 FENCE,
                 "This request cannot be fenced, so nothing was changed. Send it without Parley-Fence, or make the change with a request"
                         + " that can be fenced, such as PUT /v1/kv/<key> or POST /v1/txn.");
-    }
-
-    private static Submission.Fence fence(String text) {
-        int colon = text.lastIndexOf(':');
-        int slash = text.indexOf('/');
-        String kind = slash < 0 ? "lock" : text.substring(0, slash);
-        String name = colon < slash ? "" : text.substring(slash + 1, Math.max(colon, slash + 1));
-        Optional<Long> token = Numbers.parse(text.substring(colon + 1)).filter(number -> number > 0);
-        if (!KINDS.contains(kind) || !NAME.matcher(name).matches() || token.isEmpty()) {
-            throw Problem.header(
-                    "Parley-Fence",
-                    "Parley-Fence must be <lock>:<token> or <kind>/<name>:<token>, where <kind> is"
-                            + " lock, semaphore, election or process.");
-        }
-        return new Submission.Fence(kind, name, token.get());
     }
 
     /** Submits the command with these headers and answers with its outcome. */

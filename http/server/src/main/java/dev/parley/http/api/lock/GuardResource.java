@@ -12,6 +12,7 @@ import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.LockPaths;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
@@ -44,7 +45,7 @@ public final class GuardResource implements Resource {
 
     private Answer list(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        String lock = ResourceNames.ofPath(ctx.pathParam("name"));
+        String lock = LockPaths.nameOf(ctx.pathParam("name"));
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         try (OpenRead read = level.open(request.replica())) {
             JsonWriter json = new JsonWriter(256);
@@ -61,7 +62,7 @@ public final class GuardResource implements Resource {
 
     private Answer put(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
-        String lock = ResourceNames.ofPath(ctx.pathParam("name"));
+        String lock = LockPaths.nameOf(ctx.pathParam("name"));
         String id = ResourceNames.ofPath(ctx.pathParam("id"));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
@@ -90,7 +91,7 @@ public final class GuardResource implements Resource {
     private Answer delete(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Command command = new LockCommand.DeleteGuard(
-                ResourceNames.ofPath(ctx.pathParam("name")), ResourceNames.ofPath(ctx.pathParam("id")));
+                LockPaths.nameOf(ctx.pathParam("name")), ResourceNames.ofPath(ctx.pathParam("id")));
         Duration timeout = request.onlyTimeout();
         WriteHeaders companions = WriteHeaders.of(request);
         return companions.write(request.replica(), command, request, Bytes.EMPTY, timeout);

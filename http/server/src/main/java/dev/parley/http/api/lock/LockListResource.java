@@ -11,8 +11,8 @@ import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.LockPaths;
 import dev.parley.http.message.Params;
-import dev.parley.http.message.ResourceNames;
 import dev.parley.http.message.Times;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.data.Limits;
@@ -41,10 +41,7 @@ public final class LockListResource implements Resource {
 
     private Answer list(ApiRequest request, LockName.Kind kind) {
         Params params = request.params(PARAMETERS);
-        String after = params.text("after").orElse("");
-        if (!after.isEmpty()) {
-            ResourceNames.requireName("after", after);
-        }
+        String after = LockPaths.after(params);
         long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) LIMIT_DEFAULT);
         Caller caller = request.caller();
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {

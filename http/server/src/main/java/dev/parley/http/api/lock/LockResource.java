@@ -17,12 +17,12 @@ import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.JsonObject;
 import dev.parley.http.message.JsonWriter;
+import dev.parley.http.message.LockPaths;
 import dev.parley.http.message.Numbers;
 import dev.parley.http.message.Preferences;
 import dev.parley.http.message.Problem;
 import dev.parley.http.message.ProblemType;
 import dev.parley.http.message.Request;
-import dev.parley.http.message.ResourceNames;
 import dev.parley.store.access.AccessKind;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
@@ -77,7 +77,7 @@ public final class LockResource implements Resource {
     }
 
     static LockName name(LockName.Kind kind, String raw) {
-        return new LockName(kind, ResourceNames.ofPath(raw));
+        return new LockName(kind, LockPaths.nameOf(raw));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.parley.http.api.route;
 
 import dev.parley.http.message.KeyRanges;
+import dev.parley.http.message.LockPaths;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
 import dev.parley.http.message.Request;
@@ -70,7 +71,8 @@ public record RouteRights(Openness openness, Needs needs) implements RouteRole {
 
     /** Permission to read or write the object whose name is the first path parameter. */
     public static RouteRights named(AccessKind kind) {
-        return of((request, name) -> List.of(Need.of(verb(request), kind, ResourceNames.ofPath(name))));
+        return of((request, name) -> List.of(Need.of(
+                verb(request), kind, kind == AccessKind.LOCK ? LockPaths.nameOf(name) : ResourceNames.ofPath(name))));
     }
 
     /** Permission to read or write the key that the rest of the path spells. */

@@ -164,7 +164,7 @@ class WriteHeadersTest {
                 "a:0",
                 "door/a:5",
                 "lock/:5",
-                "-a:5",
+                "..:5",
                 "a b:5",
                 "a/b/c:5",
                 "a:5,"

@@ -375,8 +375,8 @@ class LockResourceTest {
     @Test
     void whatIsNoNameNoLeaseAndNoTokenIsRefused() {
         String body = "{\"owner\":\"a\",\"ttl\":\"30s\"}";
-        assertEquals("malformed-path", server.post("/v1/locks/-a", body).problem());
-        assertEquals("malformed-path", server.get("/v1/locks/a%2Fb").problem());
+        assertEquals("malformed-path", server.post("/v1/locks/%20a", body).problem());
+        assertEquals("malformed-path", server.get("/v1/locks/a%0Ab").problem());
         assertEquals(404, server.get("/v1/locks/a/b").status());
         assertEquals(405, server.put("/v1/locks/a", body).status());
         assertProblem(409, "lease-not-found", acquire("none", "a", "999999", ""));
@@ -418,6 +418,6 @@ class LockResourceTest {
         JsonNode election =
                 server.get("/v1/elections?after=list").json().get("items").get(0);
         assertEquals("di", election.get("leader").get("candidate").stringValue(null));
-        assertEquals(400, server.get("/v1/locks?after=%2F").status());
+        assertEquals(400, server.get("/v1/locks?after=%0A").status());
     }
 }

@@ -127,13 +127,13 @@ final class LibraryJobResourceTest {
             Arrays.fill(noise, 0, i % 4, (byte) 0); // Leading zeros make a parser guess UTF-16 or UTF-32.
             server.send("PUT", "/v1/kv/once-per/noise-" + i, noise);
         }
-        List.of("", "a", "no/name", "z")
+        List.of("", "a", "no%0Aname", "orders/7", "z")
                 .forEach(name -> put(name, "{'start':1,'state':'failed','instance':'\\ud800'}"));
 
-        assertEquals(List.of("a failed", "z failed"), list());
+        assertEquals(List.of("a failed", "orders/7 failed", "z failed"), list());
         assertTrue(metricIs(0), "one scrape reads only a part of so much data");
-        assertTrue(metricIs(2));
-        assertTrue(metricIs(2));
+        assertTrue(metricIs(3));
+        assertTrue(metricIs(3));
     }
 
     @Test
