@@ -54,7 +54,7 @@ type Binding[T any] struct {
 // A string fills the number, bool, [time.Duration] or [encoding.TextUnmarshaler] that it spells. Integers are never
 // rounded. A map[string]any gets the values by dotted name, with numbers as [encoding/json.Number].
 func Bind[T any](ctx context.Context, c *Client, app App[T]) (*Binding[T], error) {
-	task, end := c.begin(context.WithoutCancel(ctx))
+	task, end := c.begin(detach(ctx))
 	task, cancel := context.WithCancel(task)
 	b := &Binding[T]{cancel: cancel, closed: make(chan struct{})}
 	profiles := strings.Join(app.Profiles, ",")

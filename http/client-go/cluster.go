@@ -114,7 +114,7 @@ func (c *cluster) sendTo(ctx context.Context, node int32, req request) (*respons
 	if err != nil {
 		return nil, x.fail(err)
 	}
-	return &response{status: x.response.StatusCode, header: x.response.Header, body: body, sent: sent}, nil
+	return &response{node: node, status: x.response.StatusCode, header: x.response.Header, body: body, sent: sent}, nil
 }
 
 // An exchange is one attempt at one node. It is cancelled if the node goes silent, or when its timer fires.

@@ -6,7 +6,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -25,7 +24,7 @@ type Commit struct {
 
 // A ChangeOption modifies a change of the configuration. Each [Condition] is one, but [IfRevision] needs a change of a
 // single path.
-type ChangeOption interface{ applyTo(*release) }
+type ChangeOption interface{ applyTo(*release) error }
 
 // A release is the request for a change, with the fields of its body.
 type release struct {
@@ -37,9 +36,12 @@ type release struct {
 
 type changeOption func(*release)
 
-func (o changeOption) applyTo(r *release) { o(r) }
+func (o changeOption) applyTo(r *release) error {
+	o(r)
+	return nil
+}
 
-func (c Condition) applyTo(r *release) { c.addTo(r.header) }
+func (c Condition) applyTo(r *release) error { return c.addTo(r.header) }
 
 // WaitForAll makes a change wait up to five seconds until all nodes have applied it.
 func WaitForAll() ChangeOption {
@@ -117,9 +119,14 @@ func (c *Client) ChangeClusterWide(
 	}
 	r.header.Set(idempotencyKey, randomID())
 	// The node gives up before the client does, because only the node knows what became of the change.
-	r.query.Set("timeout", fmt.Sprintf("%dms", min(voteTimeout, c.timeout/2).Milliseconds()))
+	r.query.Set("timeout", milliseconds(min(voteTimeout, c.timeout/2)))
 	for _, option := range options {
-		option.applyTo(&r)
+		if option == nil {
+			return Commit{}, errorf("a ChangeOption is nil; leave it out")
+		}
+		if err := option.applyTo(&r); err != nil {
+			return Commit{}, err
+		}
 	}
 	r.body, _ = encodeValue(r.fields) // cannot fail, because the values are already encoded
 	res, err := c.callAllowing(ctx, r)

@@ -24,7 +24,7 @@ func (e *electorate) serve(w http.ResponseWriter, r *http.Request) {
 	} else {
 		e.posts.Add(1)
 	}
-	io.WriteString(w, `{"id":"9","token":7}`)
+	io.WriteString(w, `{"lease":"9","token":7}`)
 }
 
 func TestChangeCarriesItsOptionsAndReportsPendingNodes(t *testing.T) {
@@ -50,11 +50,9 @@ func TestConditionsAccumulateUnlessTheyNameTheSameLockOrPrefix(t *testing.T) {
 		fmt.Fprint(&sent, r.Header["Parley-Fence"], r.Header["If-Match"])
 		io.WriteString(w, `{"revision":10}`)
 	}))
-	term := &Lock{name: "l", token: 2}
-	term.kind.fencePrefix = "election/"
 	_, err := client.SetClusterWide(ctx, "a", 1, IfRevision(4),
 		IfUnchanged("a", 3), IfUnchanged("b", 7), IfUnchanged("a", 9),
-		FencedBy(&Lock{name: "l", token: 1}), FencedBy(term), FencedBy(&Lock{name: "l", token: 5}))
+		FencedBy(granted(plainLock, "l", 1)), FencedBy(granted(election, "l", 2)), FencedBy(granted(plainLock, "l", 5)))
 	is(t, err, nil)
 	equal(t, sent.String(), `{"changes":[{"path":"a","value":1}],"unchanged":{"prefixes":["a","b"],"since":7}}
 [election/l:2,l:5] ["4"]`)

@@ -157,6 +157,9 @@ func (s section) decodeStruct(name string, into reflect.Value) error {
 		if !field.IsExported() || tag == "-" {
 			continue
 		}
+		if option != "" && option != "optional" {
+			return fmt.Errorf("the tag of the field %s has the option %q, but the only one is optional", field.Name, option)
+		}
 		key := cmp.Or(tag, strings.ToLower(field.Name))
 		members, err := s.find(name, key)
 		if err != nil {

@@ -3,7 +3,6 @@ package parley
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"slices"
 	"sync/atomic"
@@ -70,7 +69,7 @@ func (r *registration) lacksKey() bool {
 
 func (r *registration) put() error {
 	req := keyRequest(http.MethodPut, r.key)
-	req.query.Set("ttl", fmt.Sprintf("%dms", r.lease.ttl.Milliseconds()))
+	req.query.Set("ttl", milliseconds(r.lease.ttl))
 	req.header.Set(idempotencyKey, randomID())
 	req.header.Set("Content-Type", "text/plain; charset=utf-8")
 	req.body = []byte(r.address)

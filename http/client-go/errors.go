@@ -20,6 +20,7 @@ var (
 	ErrConflict    = errors.New("the key is not at the expected revision")
 	ErrCompacted   = errors.New("the revision has been compacted")
 	ErrLockHeld    = errors.New("another client holds the lock")
+	ErrAlreadyHeld = errors.New("the caller already holds the name")
 	ErrLockLost    = errors.New("the lock is no longer held")
 	ErrRejected    = errors.New("the configuration was rejected")
 	ErrProtected   = errors.New("a protection or a freeze forbids the change")
@@ -61,6 +62,8 @@ type Error struct {
 
 	Doubt string // with [ErrDoubtful], the kind to pass to [Allow]
 
+	HeldAs string // with [ErrLockHeld], how the name is held: "lock", "semaphore", "election" or "process"
+
 	cause      error
 	inDoubt    bool      // a write may have been applied
 	violations *[]string // a slice would keep programs from comparing errors with ==
@@ -100,17 +103,20 @@ func errorf(format string, args ...any) *Error {
 	return &Error{cause: fmt.Errorf(format, args...)}
 }
 
+func errNilFunction() error { return errorf("the function must not be nil") }
+
 // refusal describes a response with an error status. It never quotes a body that is not a node's problem document.
 func refusal(node string, status int, body []byte) *Error {
 	var problem struct {
 		Type, Detail, Missing, Allow string
+		HeldAs                       string `json:"held_as"`
 		Errors                       []struct{ Field, Rule string }
 	}
 	_ = json.Unmarshal(body, &problem)
 	kind, ok := strings.CutPrefix(problem.Type, "urn:parley:problem:")
 	if !ok {
 		kind, problem.Detail = "", "the endpoint may be a proxy, or not a Parley node"
-		problem.Missing, problem.Allow, problem.Errors = "", "", nil
+		problem.Missing, problem.Allow, problem.HeldAs, problem.Errors = "", "", "", nil
 	}
 	var violations []string
 	for i, each := range problem.Errors {
@@ -124,6 +130,7 @@ func refusal(node string, status int, body []byte) *Error {
 		Type:              kind,
 		MissingPermission: problem.Missing,
 		Doubt:             problem.Allow,
+		HeldAs:            problem.HeldAs,
 		violations:        &violations,
 		cause: fmt.Errorf("%s responded with %d %s: %s",
 			node, status, cmp.Or(kind, http.StatusText(status)), problem.Detail),

@@ -11,6 +11,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -135,4 +136,22 @@ func eventually(t *testing.T, what string, condition func() bool) {
 func contains(t *testing.T, text fmt.Stringer, part string) {
 	t.Helper()
 	eventually(t, part, func() bool { return bytes.Contains([]byte(text.String()), []byte(part)) })
+}
+
+func granted(kind lockKind, name string, token int64) *Lock {
+	return &Lock{lockRequest: lockRequest{kind: kind, name: name}, token: token}
+}
+
+// logging writes a line with the method, the URI, the given headers and the body of each request.
+func logging(sent *record, next http.HandlerFunc, headers ...string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		r.Body = io.NopCloser(bytes.NewReader(body))
+		line := r.Method + " " + r.RequestURI
+		for _, header := range headers {
+			line += " " + r.Header.Get(header)
+		}
+		fmt.Fprintln(sent, strings.Join(strings.Fields(line+" "+string(body)), " "))
+		next(w, r)
+	}
 }

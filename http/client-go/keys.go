@@ -3,12 +3,11 @@ package parley
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"net/http"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // An Entry is a key with its value.
@@ -33,50 +32,22 @@ func (e entryJSON) entry() Entry {
 	return Entry{Key: e.Key, Value: e.Value, Revision: e.Revision}
 }
 
-// A Condition must hold for a write to be applied. The zero value always holds.
-type Condition struct{ header, value string }
-
-func (c Condition) addTo(header http.Header) {
-	if c != (Condition{}) {
-		others := slices.DeleteFunc(strings.Split(header.Get(c.header), ","), func(earlier string) bool {
-			return earlier == "" || withoutToken(earlier) == withoutToken(c.value)
-		})
-		header.Set(c.header, strings.Join(append(others, c.value), ","))
-	}
-}
-
-// withoutToken returns the lock that a fence names, and the whole value of any other condition.
-func withoutToken(value string) string {
-	lock, _, _ := strings.Cut(value, ":")
-	return lock
-}
-
-// IfRevision lets a write fail with [ErrConflict] unless the key was last changed in this revision. With 0, the key
-// must not exist. Of several other revisions, any one suffices, as in HTTP.
-func IfRevision(revision int64) Condition {
-	if revision == 0 {
-		return Condition{"If-None-Match", "*"}
-	}
-	return Condition{"If-Match", fmt.Sprintf(`"%d"`, revision)}
-}
-
-// FencedBy lets a write fail with [ErrLockLost] unless the lock is still held when the cluster applies the write.
-// The fences of other locks remain, and an earlier fence of the same lock is replaced.
-func FencedBy(lock *Lock) Condition {
-	return Condition{"Parley-Fence", lock.fence()}
-}
-
 // Get reads a key, and sees every write that was acknowledged before the call. A missing key gives [ErrNotFound].
 func (c *Client) Get(ctx context.Context, key string) (Entry, error) {
+	entry, _, err := c.get(ctx, key)
+	return entry, err
+}
+
+func (c *Client) get(ctx context.Context, key string) (Entry, http.Header, error) {
 	res, err := c.call(ctx, keyRequest(http.MethodGet, key))
 	if err != nil {
-		return Entry{}, err
+		return Entry{}, nil, err
 	}
 	revision, err := res.modRevision()
 	if err != nil {
-		return Entry{}, err
+		return Entry{}, nil, err
 	}
-	return Entry{Key: key, Value: res.body, Revision: revision}, nil
+	return Entry{Key: key, Value: res.body, Revision: revision}, res.header, nil
 }
 
 // Put stores a value, and returns the revision of the write. The cluster applies the write at most once. If Put
@@ -84,21 +55,64 @@ func (c *Client) Get(ctx context.Context, key string) (Entry, error) {
 func (c *Client) Put(ctx context.Context, key string, value []byte, conditions ...Condition) (int64, error) {
 	req := keyRequest(http.MethodPut, key)
 	req.body = bytes.Clone(value) // The transport may still read the body of an abandoned attempt after Put returns.
-	return c.write(ctx, req, conditions)
+	return c.writeKey(ctx, req, conditions)
+}
+
+// PutWithTTL is like [Client.Put], but the cluster deletes the key after ttl, which is 1 second to 24 hours. A later put
+// replaces the TTL or removes it.
+func (c *Client) PutWithTTL(
+	ctx context.Context, key string, value []byte, ttl time.Duration, conditions ...Condition,
+) (int64, error) {
+	if ttl < time.Second || ttl > 24*time.Hour {
+		return 0, errorf("the TTL of a key must be between 1 second and 24 hours, not %v", ttl)
+	}
+	req := keyRequest(http.MethodPut, key)
+	req.query.Set("ttl", milliseconds(ttl))
+	req.body = bytes.Clone(value)
+	return c.writeKey(ctx, req, conditions)
 }
 
 // Delete removes a key if it exists. It fails in the same way as [Client.Put].
 func (c *Client) Delete(ctx context.Context, key string, conditions ...Condition) error {
-	_, err := c.write(ctx, keyRequest(http.MethodDelete, key), conditions)
+	_, err := c.writeKey(ctx, keyRequest(http.MethodDelete, key), conditions)
 	return err
 }
 
-func (c *Client) write(ctx context.Context, req request, conditions []Condition) (revision int64, err error) {
+// DeletePrefix removes all keys with a prefix, which must not be empty, and returns their number. "orders" also matches
+// "orders-api", so end a folder with a slash. Many thousands of keys take several revisions, so only some of them may be
+// gone after [ErrUnknownOutcome].
+func (c *Client) DeletePrefix(ctx context.Context, prefix string, fences ...Condition) (deleted int64, err error) {
+	if prefix == "" {
+		return 0, errorf("DeletePrefix needs a prefix, because an empty one would delete every key")
+	}
+	if err := checkFences("DeletePrefix", fences); err != nil {
+		return 0, err
+	}
+	req := newRequest(http.MethodDelete, "/v1/kv")
+	req.query.Set("prefix", prefix)
+	res, err := c.write(ctx, req, fences)
+	if err != nil {
+		return 0, err
+	}
+	var body struct{ Deleted *int64 }
+	if res.decode(&body) != nil || body.Deleted == nil {
+		return 0, &Error{cause: errNotParley, inDoubt: true}
+	}
+	return *body.Deleted, nil
+}
+
+func (c *Client) write(ctx context.Context, req request, conditions []Condition) (*response, error) {
 	req.header.Set(idempotencyKey, randomID())
 	for _, condition := range conditions {
-		condition.addTo(req.header)
+		if err := condition.addTo(req.header); err != nil {
+			return nil, err
+		}
 	}
-	res, err := c.call(ctx, req)
+	return c.call(ctx, req)
+}
+
+func (c *Client) writeKey(ctx context.Context, req request, conditions []Condition) (revision int64, err error) {
+	res, err := c.write(ctx, req, conditions)
 	if err != nil {
 		return 0, err
 	}

@@ -79,10 +79,10 @@ func TestKeysAndConditionsReachTheNodeUnchanged(t *testing.T) {
 		fmt.Fprintln(&seen, r.RequestURI, h["Parley-Path"], h["If-Match"], h["If-None-Match"], h["Parley-Fence"])
 		written(w, r)
 	}))
-	is(t, client.Delete(ctx, "a b+?/ü", IfRevision(0), Condition{}), nil)
-	is(t, client.Delete(ctx, "/../a", IfRevision(3), FencedBy(&Lock{name: "l", token: 5})), nil)
+	is(t, client.Delete(ctx, "a b+?/ü", IfRevision(0)), nil)
+	is(t, client.Delete(ctx, "/../a", IfRevision(3), FencedBy(granted(plainLock, "l.a:1,b/ü~", 5))), nil)
 	equal(t, seen.String(), `/v1/kv/a%20b%2B%3F/%C3%BC [] [] [*] []
-/v1/kv//%2E%2E/a [/v1/kv//%2E%2E/a] ["3"] [] [l:5]
+/v1/kv//%2E%2E/a [/v1/kv//%2E%2E/a] ["3"] [] [l.a%3A1%2Cb%2F%C3%BC%7E:5]
 `)
 }
 

@@ -3,7 +3,6 @@ package parley
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net/http"
 	"time"
 )
@@ -18,27 +17,12 @@ type lease struct {
 	renewed time.Time // when the last successful renewal was sent
 }
 
-func (c *Client) grantLease(ctx context.Context, ttl time.Duration) (*lease, error) {
-	// This needs no idempotency key, because a surplus lease holds nothing and expires.
-	req := newRequest(http.MethodPost, "/v1/leases")
-	req.body = jsonObject(map[string]string{"ttl": fmt.Sprintf("%dms", ttl.Milliseconds())})
-	res, err := c.call(ctx, req)
-	if err != nil {
-		return nil, err
-	}
-	var grant struct{ ID string }
-	if err := res.decode(&grant); err != nil {
-		return nil, err
-	}
-	return &lease{client: c, id: grant.ID, ttl: ttl, renewed: res.sent}, nil
-}
-
 // renew fails with ErrLockLost if the lease has ended, or the grant that the optional fence names.
 func (l *lease) renew(ctx context.Context, fence string) error {
 	req := newRequest(http.MethodPost, "/v1/leases/"+escape(l.id)+":keepalive")
 	req.timeout = min(req.timeout, l.ttl/4) // leaves most of the TTL for other nodes
 	if fence != "" {
-		req.header.Set("Parley-Fence", fence)
+		req.header.Set(fenceHeader, fence)
 	}
 	res, err := l.client.call(ctx, req)
 	if err == nil {
@@ -49,12 +33,26 @@ func (l *lease) renew(ctx context.Context, fence string) error {
 
 // revoke ends the lease and releases its lock. It works while the client is closing, too.
 func (l *lease) revoke() error {
-	ctx, cancel := context.WithTimeout(context.Background(), min(revokeTimeout, l.client.timeout))
+	ctx, cancel := l.client.cleanupContext()
 	defer cancel()
+	return l.revokeWithin(ctx)
+}
+
+func (l *lease) revokeWithin(ctx context.Context) error {
 	req := newRequest(http.MethodDelete, "/v1/leases/"+escape(l.id))
 	req.header.Set(idempotencyKey, randomID())
 	if _, err := l.client.cluster.send(ctx, req); !errors.Is(err, ErrLockLost) {
 		return err
 	}
 	return nil
+}
+
+func (c *Client) cleanupContext() (context.Context, context.CancelFunc) {
+	return context.WithTimeout(context.Background(), min(revokeTimeout, c.timeout))
+}
+
+// leaseHasEnded tells a refusal of the request's own lease from that of a fence. Both are ErrLockLost.
+func leaseHasEnded(err error) bool {
+	var refused *Error
+	return errors.As(err, &refused) && (refused.Type == "no-such-lease" || refused.Type == "lease-not-found")
 }

@@ -37,6 +37,7 @@ const idempotencyKey = "Idempotency-Key"
 func (r request) isWrite() bool { return r.header.Get(idempotencyKey) != "" }
 
 type response struct {
+	node   int32
 	status int
 	header http.Header
 	body   []byte
@@ -60,10 +61,9 @@ func (r *response) modRevision() (int64, error) {
 	return revision, nil
 }
 
-func jsonObject(fields map[string]string) []byte {
-	body, _ := json.Marshal(fields) // cannot fail for strings
-	return body
-}
+type object = map[string]any
+
+func milliseconds(d time.Duration) string { return strconv.FormatInt(d.Milliseconds(), 10) + "ms" }
 
 // escape percent-encodes text. It includes dots, which a proxy could take for a step through the path.
 func escape(text string) string {

@@ -3,36 +3,52 @@ package parley
 import (
 	"context"
 	"errors"
+	"fmt"
+	"net/http"
+	"sync"
 	"time"
 )
 
-// Singleton calls run on a goroutine whenever this instance leads the election with this name. run must return when its
-// context ends, and can fence its writes with the term. After run has returned, failed or panicked, the instance resigns
-// and campaigns again.
+// Singleton calls run on a goroutine whenever this instance leads the election with this name. run can fence its writes
+// with the term. It either works until its context ends, or starts its work, registers what stops it with [Lock.OnStop],
+// and returns nil. The instance keeps the term until it is lost, the program resigns with [Lock.Unlock], or the task is
+// closed. If run fails or panics, the instance resigns. After each term, it campaigns again.
 //
 // ttl is how long it takes to replace a leader that has died, as for [Client.Lock]. ctx limits only the start, which
 // fails if a node refuses the campaign, but not during an outage.
 func (c *Client) Singleton(
 	ctx context.Context, name string, ttl time.Duration, run func(ctx context.Context, term *Lock) error,
 ) (*Task, error) {
+	if run == nil {
+		return nil, errNilFunction()
+	}
 	s, err := c.newSingleton(ctx, name, ttl)
 	if err != nil {
 		return nil, err
 	}
-	return c.launch(ctx, s.Task, func() error { return s.serveTerm(run) }, func() {})
+	runAndKeep := func(ctx context.Context, term *Lock) error {
+		err := run(ctx, term)
+		if err == nil && term.ctx.Err() == nil && s.ctx.Err() == nil {
+			s.noteReturn(ctx, term)
+			<-ctx.Done()
+		}
+		return err
+	}
+	return c.launch(ctx, s.Task, func() error { return s.serveTerm(runAndKeep) }, func() {})
 }
 
 type singleton struct {
 	*Task
-	client  *Client
-	name    string
-	ttl     time.Duration
-	crashes int // in quick succession
+	client     *Client
+	name       string
+	ttl        time.Duration
+	crashes    int // in quick succession
+	logsReturn sync.Once
 }
 
 func (c *Client) newSingleton(ctx context.Context, name string, ttl time.Duration) (*singleton, error) {
 	ttl, err := checkTTL(ttl)
-	if err := errors.Join(err, checkName(name)); err != nil {
+	if err := errors.Join(err, checkLockName(name)); err != nil {
 		return nil, err
 	}
 	s := &singleton{Task: c.newTask(ctx, "singleton", name), client: c, name: name, ttl: ttl}
@@ -40,12 +56,24 @@ func (c *Client) newSingleton(ctx context.Context, name string, ttl time.Duratio
 	return s, nil
 }
 
+// noteReturn shows operators that the function has returned, because nothing may be working under this term.
+func (s *singleton) noteReturn(ctx context.Context, term *Lock) {
+	s.logsReturn.Do(func() {
+		s.log.Info("parley: the singleton's function has returned, and the instance keeps its term; Unlock resigns")
+	})
+	ctx, cancel := context.WithTimeout(ctx, attemptTimeout)
+	defer cancel()
+	// Older nodes do not know the mark, and the term does not depend on it.
+	_, _ = s.client.call(ctx, newRequest(http.MethodPut, fmt.Sprintf("%s/holders/%d/returned", term.path(), term.token)))
+}
+
 // serveTerm campaigns, calls run, and resigns.
 func (s *singleton) serveTerm(run func(context.Context, *Lock) error) error {
-	term, err := s.client.lock(s.ctx, election, s.name, s.ttl, false)
+	candidacy := lockRequest{kind: election, name: s.name}
+	term, err := s.client.acquire(s.ctx, candidacy, s.ttl, false)
 	if errors.Is(err, ErrLockHeld) {
 		s.succeeded()
-		term, err = s.client.lock(s.ctx, election, s.name, s.ttl, true)
+		term, err = s.client.acquire(s.ctx, candidacy, s.ttl, true)
 	}
 	if err != nil {
 		return err
@@ -58,11 +86,11 @@ func (s *singleton) serveTerm(run func(context.Context, *Lock) error) error {
 	delay := taskDelay(s.crashes)
 	if err != nil {
 		s.crashes++
-		s.log.Warn("parley: the singleton has failed", "error", err)
 	}
-	_ = term.Unlock(context.Background()) // After a failure, the term ends with its TTL.
-	if context.Cause(term.ctx) == ErrLockLost {
-		_ = term.lease.revoke() // Unlock leaves a lost lease to expire, but the work has already stopped.
+	term.cancel(ErrClosed)
+	<-term.released // After a failure, the term ends with its TTL.
+	if term.lost {
+		_ = term.lease.revoke() // A lost lease is left to expire, but the work has already stopped.
 	}
 	sleep(s.ctx, delay)
 	return nil
@@ -72,14 +100,15 @@ func (s *singleton) serveTerm(run func(context.Context, *Lock) error) error {
 // lease through an outage. The work then has one TTL to stop, and cannot block a successor for longer.
 func renewAfterLoss(ctx context.Context, term *Lock) {
 	<-term.released
-	if context.Cause(term.ctx) != ErrLockLost {
+	if !term.lost {
 		return
 	}
 	for errors.Is(term.lease.renew(ctx, term.fence()), ErrUnavailable) && sleep(ctx, roundSpacing) {
 	}
 }
 
-// lead waits for run while the term is being renewed, so that a successor does not start before run has returned.
+// lead waits for run and the stop callbacks while the term is being renewed, so that a successor does not start before
+// the work has stopped. Nor does this instance campaign again before then.
 func (s *singleton) lead(term *Lock, run func(context.Context, *Lock) error) error {
 	ctx, cancel := context.WithCancelCause(term.ctx)
 	defer cancel(ErrClosed)
@@ -91,7 +120,11 @@ func (s *singleton) lead(term *Lock, run func(context.Context, *Lock) error) err
 		err := recovering(func() error { return run(ctx, term) })
 		if ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx))) {
 			err = nil
+		} else if err != nil {
+			s.log.Warn("parley: the singleton has failed", "error", err)
 		}
+		term.cancel(ErrClosed)
+		<-term.stopping.done
 		result <- err
 	}()
 	select {
@@ -99,6 +132,7 @@ func (s *singleton) lead(term *Lock, run func(context.Context, *Lock) error) err
 		return err
 	case <-s.ctx.Done():
 		cancel(ErrClosed)
+		term.stopping.begin() // The function may be waiting for what a callback stops.
 	}
 	timer := time.NewTimer(s.grace)
 	defer timer.Stop()
@@ -106,6 +140,7 @@ func (s *singleton) lead(term *Lock, run func(context.Context, *Lock) error) err
 	case err := <-result:
 		return err
 	case <-timer.C:
-		return errors.New("the function has not stopped within the TTL")
+		s.log.Warn("parley: the singleton's work has not stopped within the TTL")
+		return nil
 	}
 }

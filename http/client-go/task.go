@@ -38,7 +38,7 @@ func (t *Task) Close() error {
 
 func (c *Client) newTask(ctx context.Context, kind, name string) *Task {
 	t := &Task{log: c.log.With(kind, name), closed: make(chan struct{}), started: make(chan error, 1)}
-	t.ctx, t.cancel = context.WithCancelCause(context.WithoutCancel(ctx))
+	t.ctx, t.cancel = context.WithCancelCause(detach(ctx))
 	return t
 }
 

@@ -22,11 +22,13 @@ func (a *adapter) coordinate(ctx context.Context, req request) (reply object, er
 		}
 		return object{"value": value, "revision": revision}, err
 	case "singleton":
-		a.tasks[req.Op], err = a.client.Singleton(ctx, req.Name, seconds(req.TTL), a.leader(req.Style))
+		a.tasks[req.Op], err = a.client.Singleton(ctx, req.Name, req.ttl(), a.leader(req.Style))
 	case "once-per":
-		a.tasks[req.Op], err = a.client.OncePer(ctx, req.Name, seconds(req.Period), seconds(req.TTL), a.job(req.Style))
+		a.tasks[req.Op], err = a.client.OncePer(ctx, req.Name, seconds(req.Period), req.ttl(), a.job(req.Style))
+	case "on-schedule":
+		a.tasks[req.Op], err = a.client.OnSchedule(ctx, req.Name, req.Schedule, req.Zone, req.ttl(), a.job(req.Style))
 	case "register":
-		a.tasks[req.Op], err = a.client.Register(ctx, req.Service, req.Address, seconds(req.TTL))
+		a.tasks[req.Op], err = a.client.Register(ctx, req.Service, req.Address, req.ttl())
 	case "instances":
 		a.tasks[req.Op], err = a.client.Instances(ctx, req.Service, func(addresses []string) {
 			a.print(object{"event": "instances", "addresses": addresses})
@@ -67,8 +69,17 @@ func (a *adapter) leader(style string) func(context.Context, *parley.Lock) error
 	return func(ctx context.Context, term *parley.Lock) error {
 		a.terms.Store(term.Token(), term)
 		a.print(object{"event": "term-began", "token": term.Token()})
+		ended := func() { a.print(object{"event": "term-ended", "token": term.Token()}) }
+		switch style {
+		case "returning":
+			term.OnStop(ended)
+			return nil
+		case "resigning":
+			term.OnStop(ended)
+			return term.Unlock(ctx)
+		}
 		<-ctx.Done()
-		a.print(object{"event": "term-ended", "token": term.Token()})
+		ended()
 		if style == "stubborn" {
 			select {}
 		}

@@ -20,17 +20,30 @@ import (
 type object = map[string]any
 
 type request struct {
-	ID                             any
-	Op, Application, Cache, Style  string
-	Key, Value, Prefix, Name, Lock string
-	Path, Service, Address, What   string
-	Changes                        object
-	Term                           int64
-	WaitForAll                     bool `json:"wait_for_all"`
-	Profiles, Allow                []string
-	Timeout, TTL, Wait, Period     float64
-	Healthy                        bool
-	IfRevision                     *int64 `json:"if_revision"`
+	ID                                           any
+	Op, Application, Cache, Style                string
+	Key, Value, Prefix, Name, Lock               string
+	Path, Service, Address, What                 string
+	Changes                                      object
+	Term                                         int64
+	WaitForAll                                   bool `json:"wait_for_all"`
+	Profiles, Allow                              []string
+	Timeout, Period                              float64
+	TTL                                          *float64
+	Wait                                         any // seconds, or "forever"
+	Healthy, Shared, Elsewhere                   bool
+	Schedule, Zone, Outer, Inner, Call           string
+	Limit, Permits, Workers, Times, Bytes, Count int
+	When                                         []comparison
+	Then, Otherwise                              []operation
+	IfRevision                                   *int64 `json:"if_revision"`
+}
+
+func (r request) ttl() time.Duration {
+	if r.TTL == nil {
+		return 0
+	}
+	return seconds(*r.TTL)
 }
 
 type values map[string]any
@@ -84,7 +97,7 @@ func main() {
 				reply["outcome"] = "unknown"
 			}
 			if failure := new(parley.Error); errors.As(err, &failure) {
-				reply["type"], reply["doubt"] = failure.Type, failure.Doubt
+				reply["type"], reply["doubt"], reply["held_as"] = failure.Type, failure.Doubt, failure.HeldAs
 			}
 		}
 		a.print(reply)
@@ -116,20 +129,21 @@ func (a *adapter) handle(ctx context.Context, req request) (object, error) {
 		}
 		return object{"value": string(entry.Value), "revision": entry.Revision}, err
 	case "put":
-		var conditions []parley.Condition
-		if req.IfRevision != nil {
-			conditions = append(conditions, parley.IfRevision(*req.IfRevision))
-		}
-		if req.Lock != "" {
-			conditions = append(conditions, parley.FencedBy(a.locks[req.Lock]))
-		}
-		if term, ok := a.terms.Load(req.Term); ok {
-			conditions = append(conditions, parley.FencedBy(term.(*parley.Lock)))
-		}
-		revision, err := a.client.Put(ctx, req.Key, []byte(req.Value), conditions...)
+		revision, err := a.put(ctx, req)
 		return object{"revision": revision}, err
 	case "delete":
 		return nil, a.client.Delete(ctx, req.Key)
+	case "delete-prefix":
+		deleted, err := a.client.DeletePrefix(ctx, req.Prefix, a.fences(req)...)
+		return object{"deleted": deleted}, err
+	case "transaction":
+		return a.transact(ctx, req)
+	case "update":
+		return nil, a.update(ctx, req)
+	case "slip":
+		return nil, a.slip(ctx, req)
+	case "time":
+		return a.timeCall(ctx, req)
 	case "list":
 		entries, _, err := a.client.List(ctx, req.Prefix)
 		items := []object{}
@@ -145,6 +159,8 @@ func (a *adapter) handle(ctx context.Context, req request) (object, error) {
 		return nil, err
 	case "lock":
 		return a.lock(ctx, req)
+	case "nested-lock":
+		return nil, a.nestedLock(ctx, req)
 	case "unlock":
 		return nil, a.locks[req.Name].Unlock(ctx)
 	}
@@ -203,27 +219,6 @@ func (a *adapter) printEvents(ctx context.Context, watcher *parley.Watcher) {
 			a.print(line)
 		}
 	}
-}
-
-func (a *adapter) lock(ctx context.Context, req request) (object, error) {
-	acquire := a.client.TryLock
-	if req.Wait > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, seconds(req.Wait))
-		defer cancel()
-		acquire = a.client.Lock
-	}
-	lock, err := acquire(ctx, req.Name, seconds(req.TTL))
-	if err != nil {
-		return nil, err
-	}
-	a.locks[req.Name] = lock
-	context.AfterFunc(lock.Context(), func() {
-		if errors.Is(context.Cause(lock.Context()), parley.ErrLockLost) {
-			a.print(object{"event": "lock-lost", "name": req.Name})
-		}
-	})
-	return object{"token": lock.Token()}, nil
 }
 
 func (a *adapter) print(line object) {

@@ -1,5 +1,5 @@
-// Command calls runs the examples of docs/guides/go.md for coordination and unit tests, which the script install
-// inserts below.
+// Command calls runs the examples of docs/guides/go.md for coordination, locks, transactions and unit tests, which the
+// script install inserts below.
 package main
 
 import (
