@@ -1,5 +1,6 @@
 /// <reference lib="esnext.disposable" />
 // All durations are in milliseconds. Revisions and fencing tokens have 64 bits, and are therefore bigints.
+// Every call refuses an unknown option and an extra argument with a `TypeError`.
 
 export interface ClientOptions {
   /**
@@ -41,8 +42,16 @@ export class Client {
   /** Acquires a lock, and keeps renewing it. Fails with the code `lock-held` if others hold it for the whole wait. */
   lock(name: string, options?: LockOptions): Promise<Lock>;
   /**
-   * Calls `run` whenever this instance leads the election `name`. `run` must settle once `term.signal` aborts. After it
-   * has settled, the instance resigns and campaigns again.
+   * Calls `run` under a lock, releases the lock when `run` has settled, and returns its result. Inside `run`, a wait
+   * for the same name that could never end fails with the code `already-held`.
+   */
+  lock<T>(name: string, run: (lock: Lock) => T, options?: LockOptions): Promise<Awaited<T>>;
+  /** Like `lock`, but acquires one of `limit` permits. All clients must give the same limit. */
+  semaphore(name: string, limit: number, options?: SemaphoreOptions): Promise<Lock>;
+  semaphore<T>(name: string, limit: number, run: (lock: Lock) => T, options?: SemaphoreOptions): Promise<Awaited<T>>;
+  /**
+   * Calls `run` whenever this instance leads the election `name`. `run` must settle once `term.signal` aborts. If it
+   * returns earlier, the instance keeps its term. If it fails, the instance resigns and campaigns again.
    */
   singleton(name: string, run: (term: Term) => unknown, options?: TaskOptions): Promise<Task>;
   /** Runs a job on one instance, at most once in each period. Periods are whole seconds, counted from the Unix epoch. */
@@ -51,6 +60,13 @@ export class Client {
     period: number,
     job: (start: Date, term: Term) => unknown,
     options?: TaskOptions,
+  ): Promise<Task>;
+  /** Runs a job on one instance, at most once for each due time of a cron schedule such as `0 2 * * *`. */
+  onSchedule(
+    name: string,
+    schedule: string,
+    job: (due: Date, term: Term) => unknown,
+    options?: ScheduleOptions,
   ): Promise<Task>;
   /** Keeps an address among the instances of a service, and registers it again if it has expired. */
   register(service: string, address: string, options?: TaskOptions): Promise<Task>;
@@ -154,6 +170,11 @@ export interface TaskOptions {
   signal?: AbortSignal;
 }
 
+export interface ScheduleOptions extends TaskOptions {
+  /** The time zone of the schedule, such as `Europe/Berlin`. The default is UTC. */
+  zone?: string;
+}
+
 /** Runs in the background, and retries after every failure, until it or the client is closed. */
 export interface Task {
   /** Waits for a running callback, which therefore must not await this, and resigns or deregisters. Never fails. */
@@ -166,8 +187,15 @@ export interface Task {
 export interface Term extends Lock {
   /** The value of the header `Parley-Fence`. */
   readonly fence: string;
-  /** Aborts when the function must stop, because the term is lost or the task is being closed. */
+  /** Aborts when the function must stop, because the term is lost or is being ended. */
   readonly signal: AbortSignal;
+  /**
+   * Registers what stops the term's work. When `signal` aborts, the callbacks run one at a time, the last one first,
+   * and the instance resigns after them. A callback that is registered later than that runs at once.
+   */
+  onStop(callback: () => unknown): void;
+  /** Runs the stop callbacks, which therefore must not await this, and resigns. The instance then campaigns again. */
+  release(): Promise<void>;
 }
 
 export interface Instances extends Task {
@@ -187,19 +215,60 @@ export interface Entry {
 export type KeyChange =
   ({ readonly type: "put" } & Entry) | { readonly type: "delete"; readonly key: string; readonly revision: bigint };
 
-export interface WriteOptions extends Abortable {
-  /** Writes only if the key was last changed in this revision. With 0, the key must not exist. */
-  ifRevision?: bigint | number;
-  /** Writes only if this lock is still held when the cluster applies the write. */
+export interface FenceOptions extends Abortable {
+  /** Writes only if this lock or term is still held when the cluster applies the write. Must not be undefined. */
   lock?: Lock;
+}
+
+export interface WriteOptions extends FenceOptions {
+  /** Writes only if the key was last changed in this revision. With 0, the key must not exist. Must not be undefined. */
+  ifRevision?: bigint | number;
+}
+
+export interface PutOptions extends WriteOptions {
+  /** The key is deleted after this time, which is at least 1 s. */
+  ttl?: number;
+}
+
+/** The revision of a key's last change is 0 if the key does not exist. */
+export type Condition = { key: string; revision: bigint | number } | { key: string; value: string | Uint8Array };
+
+export type Operation = { put: string; value: string | Uint8Array } | { delete: string } | { get: string };
+
+export interface Transaction {
+  when?: readonly Condition[];
+  /** Runs if all conditions hold. */
+  then?: readonly Operation[];
+  otherwise?: readonly Operation[];
+}
+
+export interface TransactionResult {
+  /** Whether all conditions held. */
+  readonly succeeded: boolean;
+  readonly revision: bigint;
+  /** One element for each `get` of the branch that ran, which is undefined for a missing key. */
+  readonly entries: readonly (Entry | undefined)[];
 }
 
 export interface Keys {
   get(key: string, options?: Abortable): Promise<Entry | undefined>;
   /** Returns the revision of the write. */
-  put(key: string, value: string | Uint8Array, options?: WriteOptions): Promise<bigint>;
+  put(key: string, value: string | Uint8Array, options?: PutOptions): Promise<bigint>;
+  /**
+   * Stores what `change` makes of the key's value, which is undefined for a missing key, and returns the new entry.
+   * After a conflict, it calls `change` again, until the client's timeout. The key keeps its lease.
+   */
+  update(
+    key: string,
+    change: (value: string | undefined, entry: Entry | undefined) => string | Uint8Array | Promise<string | Uint8Array>,
+    options?: FenceOptions,
+  ): Promise<Entry>;
   /** Returns whether the key existed. */
   delete(key: string, options?: WriteOptions): Promise<boolean>;
+  /** Deletes all keys with a prefix, which must not be empty, and returns their number. */
+  deletePrefix(prefix: string, options?: FenceOptions): Promise<number>;
+  /** Checks conditions, and runs one of two lists of operations, all in one revision. */
+  transaction(transaction: Transaction, options?: FenceOptions): Promise<TransactionResult>;
   /** The keys with a prefix, all at one revision. Pages are read as the loop needs them. */
   list(prefix: string, options?: Abortable): AsyncIterableIterator<Entry>;
   /** Every change after this call has resolved, or from the revision `from` on, once and in order. */
@@ -213,7 +282,7 @@ export interface Watch extends AsyncIterable<KeyChange> {
   [Symbol.dispose](): void;
 }
 
-export interface LockOptions {
+export interface WaitOptions {
   /** How long to queue for the lock: 0 by default, or up to `Infinity`. */
   wait?: number;
   /** How long the lock outlives a holder that has died: 3 s to 24 h, and 15 s by default. */
@@ -222,6 +291,17 @@ export interface LockOptions {
   signal?: AbortSignal;
 }
 
+export interface LockOptions extends WaitOptions {
+  /** Holds the lock together with other shared holders. */
+  shared?: boolean;
+}
+
+export interface SemaphoreOptions extends WaitOptions {
+  /** How many permits to acquire. The default is 1. */
+  permits?: number;
+}
+
+/** A lock, or permits of a semaphore. */
 export interface Lock {
   readonly name: string;
   /** The fencing token, which is greater than that of every earlier holder. */
@@ -240,7 +320,7 @@ export class ParleyError extends Error {
   private constructor();
   /**
    * The type of the node's error, such as `precondition-failed`, or one of `unavailable`, `aborted`, `rejected`,
-   * `bad-credentials`, `bad-response`, `lock-lost` and `lock-released`.
+   * `bad-credentials`, `bad-response`, `already-held`, `lock-lost` and `lock-released`.
    */
   readonly code: string;
   /** The HTTP status, if a node refused the request. */
@@ -251,6 +331,8 @@ export class ParleyError extends Error {
   readonly violations: readonly string[];
   /** The kind of a change that was refused as doubtful. To make the change anyway, pass it in `allow`. */
   readonly doubt: string | undefined;
+  /** After `lock-held` or `already-held`, how the name is held, if known. A singleton or a job is an election. */
+  readonly heldAs: "lock" | "semaphore" | "election" | "process" | undefined;
   /** Whether a failed write can have happened. */
   readonly outcome: "not-applied" | "unknown";
 }

@@ -1,4 +1,5 @@
 "use strict";
+const { checkCall, checkEnding } = require("./arguments.js");
 const { Cache } = require("./cache.js");
 const { isStopRequested, subscribe } = require("./ending.js");
 const { ParleyError, aborted, hasCode, messageOf } = require("./errors.js");
@@ -17,6 +18,7 @@ const RETRY_DELAY_MAX = 300_000;
 const SLOW_CALLBACK = 30_000;
 /** A `finally` closes a binding before the ending is known. A much later ending has nothing to do with its values. */
 const LINGER = 10_000;
+const BIND_OPTIONS = ["profiles", "schema", "onChange", "healthCheck", "cacheFile", "timeout", "signal"];
 
 /**
  * @import * as api from "../index.js"
@@ -81,10 +83,12 @@ class Binding {
 
   /** @param {string} reason */
   reject(reason) {
+    checkCall("binding.reject(reason)", arguments);
     return this.#rejectLate(this.#trying ?? this.#applied?.version, this.#reasonFor(reason, this.#trying));
   }
 
-  close() {
+  async close() {
+    checkEnding("binding.close()", arguments);
     // Closing the session wakes the waiting tasks, which must already see that the binding is closing.
     return (this.#closing ??= Promise.resolve().then(() => this.#session.close(isStopRequested())));
   }
@@ -343,4 +347,5 @@ class Binding {
   }
 }
 
+exports.BIND_OPTIONS = BIND_OPTIONS;
 exports.Binding = Binding;

@@ -1,19 +1,27 @@
 "use strict";
 // Built-in modules come from `getBuiltinModule`, because a bundle in the ES module format cannot `require` them.
 const { once } = process.getBuiltinModule("node:events");
-const { Binding } = require("./binding.js");
+const { checkCall, checkEnding } = require("./arguments.js");
+const { BIND_OPTIONS, Binding } = require("./binding.js");
+const { asOwner, lockClaim, semaphoreClaim } = require("./claims.js");
 const { Cluster } = require("./cluster.js");
 const { Config } = require("./config.js");
 const { InstanceList, registration } = require("./discovery.js");
 const { ParleyError, aborted, hasCode } = require("./errors.js");
 const { fakeBinding } = require("./fake-binding.js");
+const { recurringJob } = require("./job.js");
 const { Keys } = require("./keys.js");
 const { acquire } = require("./lock.js");
-const { oncePer } = require("./once-per.js");
-const { checkOptions, resolveSettings } = require("./settings.js");
+const { resolveSettings } = require("./settings.js");
 const { anyOf } = require("./signals.js");
 const { singleton } = require("./singleton.js");
 const { Task } = require("./task.js");
+const { calendar, periods } = require("./timetable.js");
+
+const FILE_OPTIONS = ["accessFile", "caFile", "certificateFile", "certificateKeyFile", "certificatePasswordFile"];
+const CLIENT_OPTIONS = ["endpoints", "name", "labels", "timeout", "logger", ...FILE_OPTIONS];
+const TASK_OPTIONS = ["ttl", "signal"];
+const WAIT_OPTIONS = ["wait", "ttl", "signal"];
 
 /** @import * as api from "../index.js" */
 
@@ -28,6 +36,7 @@ class Client {
 
   /** @param {api.ClientOptions} [options] */
   constructor(options = {}) {
+    checkCall("new Client(options)", arguments, CLIENT_OPTIONS);
     this.#cluster = new Cluster(resolveSettings(options, process.env), options.logger ?? console);
     this.config = new Config(this.#cluster);
     this.keys = new Keys(this.#cluster);
@@ -35,6 +44,7 @@ class Client {
 
   /** @type {api.Client["bind"]} */
   async bind(application, options = {}) {
+    checkCall("bind(application, options)", arguments, BIND_OPTIONS);
     const binding = new Binding(this.#cluster, application, options);
     const signal = anyOf(this.#closing.signal, options.signal);
     if (signal.aborted) throw aborted(signal);
@@ -45,34 +55,67 @@ class Client {
     return binding;
   }
 
-  /** @type {api.Client["lock"]} */
-  async lock(name, options = {}) {
-    const acquisition = acquire(this.#cluster, name, options, anyOf(this.#closing.signal, options.signal));
+  /** @type {(name: string, ...rest: any[]) => Promise<any>} */
+  async lock(name, ...rest) {
+    const run = typeof rest[0] === "function" ? rest.shift() : undefined;
+    checkCall(run ? "lock(name, run, options)" : "lock(name, options)", arguments, [...WAIT_OPTIONS, "shared"]);
+    return this.#hold(lockClaim(this.#cluster, name, rest[0]?.shared), run, rest[0]);
+  }
+
+  /** @type {(name: string, limit: number, ...rest: any[]) => Promise<any>} */
+  async semaphore(name, limit, ...rest) {
+    const run = typeof rest[0] === "function" ? rest.shift() : undefined;
+    const signature = run ? "semaphore(name, limit, run, options)" : "semaphore(name, limit, options)";
+    checkCall(signature, arguments, [...WAIT_OPTIONS, "permits"]);
+    return this.#hold(semaphoreClaim(this.#cluster, name, limit, rest[0]?.permits), run, rest[0]);
+  }
+
+  /**
+   * @param {import("./claims.js").Claim} claim
+   * @param {((lock: api.Lock) => unknown) | undefined} run
+   * @param {api.WaitOptions} [options]
+   */
+  async #hold(claim, run, options = {}) {
+    const acquisition = acquire(this.#cluster, claim, options, anyOf(this.#closing.signal, options.signal));
     this.#track(acquisition.then((lock) => this.#releaseAtClose(lock)));
-    return acquisition;
+    const lock = await acquisition;
+    if (!run) return lock;
+    try {
+      return await asOwner({ cluster: this.#cluster, claim, lock }, () => run(lock));
+    } finally {
+      await lock.release();
+    }
   }
 
   /** @type {api.Client["singleton"]} */
   async singleton(name, run, options = {}) {
-    const { ttl, signal } = checkOptions(options, "ttl", "signal");
-    return this.#start(singleton(this.#cluster, name, run, ttl), signal);
+    checkCall("singleton(name, run, options)", arguments, TASK_OPTIONS);
+    return this.#start(singleton(this.#cluster, name, run, options.ttl), options.signal);
   }
 
   /** @type {api.Client["oncePer"]} */
   async oncePer(name, period, job, options = {}) {
-    const { ttl, signal } = checkOptions(options, "ttl", "signal");
-    return this.#start(oncePer(this.#cluster, name, period, job, ttl), signal);
+    checkCall("oncePer(name, period, job, options)", arguments, TASK_OPTIONS);
+    return this.#start(recurringJob(this.#cluster, name, periods(period), job, options.ttl), options.signal);
+  }
+
+  /** @type {api.Client["onSchedule"]} */
+  async onSchedule(name, schedule, job, options = {}) {
+    checkCall("onSchedule(name, schedule, job, options)", arguments, ["zone", ...TASK_OPTIONS]);
+    const timetable = calendar(this.#cluster, schedule, options.zone);
+    return this.#start(recurringJob(this.#cluster, name, timetable, job, options.ttl), options.signal);
   }
 
   /** @type {api.Client["register"]} */
   async register(service, address, options = {}) {
-    const { ttl, signal } = checkOptions(options, "ttl", "signal");
-    return this.#start(registration(this.#cluster, service, address, ttl), signal);
+    checkCall("register(service, address, options)", arguments, TASK_OPTIONS);
+    return this.#start(registration(this.#cluster, service, address, options.ttl), options.signal);
   }
 
   /** @type {api.Client["instances"]} */
   async instances(service, onChange = () => {}, options = {}) {
-    const { signal } = checkOptions(options, "signal");
+    checkCall("instances(service, onChange, options)", arguments, ["signal"]);
+    const { signal } = options;
     const list = new InstanceList(this.#cluster, service, onChange);
     await list.deliverFirst(signal);
     return {
@@ -89,7 +132,10 @@ class Client {
     this.#tasks.add(task);
     this.#track(task.ended.then(() => this.#tasks.delete(task)));
     await task.started();
-    const close = () => task.close();
+    const close = async (/** @type {unknown[]} */ ...args) => {
+      checkEnding("task.close()", args);
+      await task.close();
+    };
     return { close, [Symbol.asyncDispose]: close };
   }
 
@@ -108,6 +154,7 @@ class Client {
   }
 
   async close() {
+    checkEnding("close()", arguments);
     // A singleton may need its locks and bindings while it stops.
     if (this.#tasks.size > 0) await Promise.all([...this.#tasks].map((task) => task.close()));
     this.#closing.abort(new Error("the client is closed"));

@@ -19,6 +19,7 @@ const FINAL_REFUSALS = [404, 409, 412, 428];
  * @property {number} [quiet] how long a node may be quiet before it is under suspicion; by default, `hold`
  * @property {Record<string, string>} [retryHeaders] for later attempts, if the first says something that does not stay true
  * @property {number} [accepts] a status other than 2xx that counts as a response; by default, 304
+ * @property {"fail" | "retry"} [ifTooOld] for a route that older nodes lack: what to do once all nodes have been tried
  * @property {AbortSignal} [signal]
  * @typedef {import("./transport.js").Message & Limits} Request
  * @typedef {import("./settings.js").Credentials} Credentials
@@ -78,7 +79,9 @@ class Cluster {
     const { endpoints } = this.settings;
     /** @type {Map<number, {problem: string, isTls: boolean}>} */
     const failures = new Map();
+    const causes = () => [...failures].map(([node, { problem }]) => `${endpoints[node].origin} ${problem}`).join("; ");
     let inDoubt = false;
+    let hasMetOldNode = false;
     try {
       for (let attempts = 1; !signal.aborted; attempts++) {
         const credentials = await readCredentials(this.settings).catch((error) => {
@@ -94,12 +97,14 @@ class Cluster {
           const { code, summary, ...details } = describe(result);
           // The proposal was aborted for good, and a retry would only get this response again.
           if (code === "too-few-votes") throw new ParleyError(code, summary, { status });
-          if (status < 500 && status !== 408 && status !== 429) {
+          const isOld = status === 404 && request.ifTooOld !== undefined;
+          hasMetOldNode ||= isOld;
+          if (status < 500 && status !== 408 && status !== 429 && !isOld) {
             inDoubt &&= !FINAL_REFUSALS.includes(status);
             throw new ParleyError(code, summary, { status, inDoubt, ...details });
           }
           inDoubt ||= result.isWrite && status >= 500 && status !== 503 && status !== 507;
-          failures.set(index, { problem: `responded with ${summary}`, isTls: false });
+          failures.set(index, { problem: isOld ? "is too old" : `responded with ${summary}`, isTls: false });
         } else {
           inDoubt ||= request.method !== "GET" && result.wasSent;
           if (!signal.aborted || !failures.has(index)) failures.set(index, result);
@@ -109,11 +114,14 @@ class Cluster {
         if (this.#current === index) this.#current = (index + 1) % endpoints.length;
         // Waiting does not fix a wrong CA.
         if (endpoints.every((_, node) => failures.get(node)?.isTls)) call.abort(expiry);
+        if (hasMetOldNode && request.ifTooOld === "fail" && failures.size === endpoints.length) {
+          const message = `the nodes are too old for ${request.path.split("?")[0]}; upgrade them: ${causes()}`;
+          throw new ParleyError("bad-response", message);
+        }
         if (attempts % endpoints.length === 0) await sleep(backoff(attempts / endpoints.length), signal);
       }
       if (signal.reason !== expiry) throw aborted(signal, inDoubt);
-      const causes = [...failures].map(([node, { problem }]) => `${endpoints[node].origin} ${problem}`);
-      throw new ParleyError("unavailable", `no node could serve the request: ${causes.join("; ")}`, { inDoubt });
+      throw new ParleyError("unavailable", `no node could serve the request: ${causes()}`, { inDoubt });
     } finally {
       clearTimeout(timer);
       call.abort();
@@ -149,7 +157,13 @@ class Cluster {
     const { endpoints } = this.settings;
     const probe = async (/** @type {number} */ node, /** @type {number} */ timeout) => {
       const readyz = { method: "GET", path: "/readyz" };
-      const result = await this.#transport.exchange(endpoints[node], readyz, { token: undefined, tls }, timeout, signal);
+      const result = await this.#transport.exchange(
+        endpoints[node],
+        readyz,
+        { token: undefined, tls },
+        timeout,
+        signal,
+      );
       if (result instanceof Reply && result.status < 500) return node;
       throw new Error("the node is not ready");
     };
@@ -170,12 +184,14 @@ const backoff = (failures) => Math.min(50 * 2 ** failures, 1000);
 
 /** @param {Reply} reply an error */
 function describe({ status, body }) {
-  const { type, title, detail = "", missing, errors, allow: doubt } = parseObject(body.toString()) ?? {};
+  const problem = parseObject(body.toString()) ?? {};
+  const { type, title, detail = "", missing, errors, allow: doubt, held_as: heldAs } = problem;
   const code = typeof type === "string" && type.match(/^urn:parley:problem:(.+)/)?.[1];
   if (!code) return { code: "bad-response", summary: `${status}, which does not come from a Parley node` };
   const violations = Array.isArray(errors) ? errors.map(({ field, rule }) => `${field}: ${rule}`) : [];
   const further = violations.slice(0, 5).filter((violation) => !detail.includes(violation));
-  return { code, summary: [`${status} ${title}: ${detail}`, ...further].join(" "), missing, violations, doubt };
+  const summary = [`${status} ${title}: ${detail}`, ...further].join(" ");
+  return { code, summary, missing, violations, doubt, heldAs };
 }
 
 exports.Cluster = Cluster;

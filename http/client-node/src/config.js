@@ -1,11 +1,12 @@
 "use strict";
+const { checkCall, checkOptions } = require("./arguments.js");
 const { ParleyError, hasCode } = require("./errors.js");
 const { isSection, parseObject, stringify } = require("./json.js");
-const { checkRevision, locate, writeHeaders } = require("./keys.js");
-const { checkOptions } = require("./settings.js");
+const { checkPrefix, checkRevision, locate, writeHeaders } = require("./wire.js");
 
 /** Leaves a node five seconds for the vote. */
 const ATTEMPT_MAX = 6666;
+const CHANGE_OPTIONS = ["ifRevision", "ifUnchanged", "lock", "waitForAll", "comment", "allow", "delete", "signal"];
 
 /** @import * as api from "../index.js" */
 
@@ -20,7 +21,8 @@ class Config {
 
   /** @type {api.Config["get"]} */
   async get(path, options = {}) {
-    const { signal } = checkOptions(options, "signal");
+    checkCall("config.get(path, options)", arguments, ["signal"]);
+    const { signal } = options;
     try {
       const reply = await this.#cluster.send({ method: "GET", ...locate(path, "/v1/config/"), signal });
       const { value } = parseObject(`{"value":${reply.body}}`) ?? reply.unreadable();
@@ -33,22 +35,27 @@ class Config {
 
   /** @type {(path: string | api.Values, value?: any, options?: api.ChangeOptions) => Promise<api.Commit>} */
   async setClusterWide(path, value, options) {
-    if (typeof path === "string") return this.#release({ [path]: value }, options);
+    if (typeof path === "string") {
+      checkCall("config.setClusterWide(path, value, options)", arguments, CHANGE_OPTIONS);
+      return this.#release({ [path]: value }, options);
+    }
     if (!isSection(path))
       throw new TypeError("pass either a path and a value, or an object with a value for each path");
-    if (value !== undefined && options !== undefined) throw new TypeError("pass all options in one object");
-    return this.#release(path, options ?? value);
+    const given = [...arguments].filter((argument) => argument !== undefined);
+    checkCall("config.setClusterWide(values, options)", given, CHANGE_OPTIONS);
+    return this.#release(path, given[1]);
   }
 
   /** @type {(path: string, options?: api.ChangeOptions & {delete?: readonly string[]}) => Promise<api.Commit>} */
-  delete(path, options) {
+  async delete(path, options) {
+    checkCall("config.delete(path, options)", arguments, CHANGE_OPTIONS);
     return this.#release({}, { ...options, delete: [...new Set([path].concat(options?.delete ?? []))] });
   }
 
   /** @type {(values: api.Values, options?: api.ChangeOptions & {delete?: readonly string[]}) => Promise<api.Commit>} */
   async #release(values, options = {}) {
-    checkOptions(options, "ifRevision", "ifUnchanged", "lock", "waitForAll", "comment", "allow", "delete", "signal");
     const { ifUnchanged, waitForAll, comment, allow = [], signal } = options;
+    if (ifUnchanged !== undefined) checkOptions("ifUnchanged", ifUnchanged, ["prefix", "since"]);
     if (!Array.isArray(allow)) throw new TypeError("allow must be an array of kinds");
     const changes = Object.entries(values).map(([path, value]) => {
       if (value === undefined) throw new TypeError(`the value of ${path} is undefined`);
@@ -57,7 +64,7 @@ class Config {
     });
     const deletions = (options.delete ?? []).map((path) => ({ path, delete: true }));
     const unchanged = ifUnchanged && {
-      prefixes: [ifUnchanged.prefix],
+      prefixes: [checkPrefix(ifUnchanged.prefix)],
       since: checkRevision("since", ifUnchanged.since),
     };
     const reply = await this.#sendAllowing(allow, {
@@ -78,7 +85,10 @@ class Config {
   async #sendAllowing(kinds, request) {
     if (kinds.length === 0) return this.#cluster.send(request);
     try {
-      return await this.#cluster.send({ ...request, path: `${request.path}&allow=${encodeURIComponent(kinds.join())}` });
+      return await this.#cluster.send({
+        ...request,
+        path: `${request.path}&allow=${encodeURIComponent(kinds.join())}`,
+      });
     } catch (error) {
       // A node of version 1.5 does not know the parameter, and has none of the newer doubts.
       const isOlder = error instanceof ParleyError && error.code === "unknown-parameter";

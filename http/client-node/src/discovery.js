@@ -1,10 +1,11 @@
 "use strict";
 // Service discovery. Each instance has the key services/<service>/<address> under a lease.
 const { ParleyError, hasCode, messageOf } = require("./errors.js");
-const { TEXT, decodeEntry, followPages, locate, readPages, writeHeaders } = require("./keys.js");
+const { followPages, readPages } = require("./keys.js");
 const { LEASE_ENDED, Lease, checkTtl } = require("./lock.js");
 const { checkFunction, checkName } = require("./settings.js");
 const { sleep } = require("./signals.js");
+const { TEXT, decodeEntry, locate, writeHeaders } = require("./wire.js");
 
 const GRACE = 10_000;
 const PUT_LIMITS = { timeout: 5000, attempt: 4000 };

@@ -1,13 +1,18 @@
 "use strict";
+const { checkCall } = require("./arguments.js");
+
+const DETAILS = ["status", "inDoubt", "cause", "missing", "violations", "doubt", "heldAs"];
 
 class ParleyError extends Error {
   /**
    * @param {string} code
    * @param {string} message
    * @param {{status?: number, inDoubt?: boolean, cause?: unknown, missing?: string, violations?: string[],
-   *   doubt?: string}} [details]
+   *   doubt?: string, heldAs?: import("../index.js").ParleyError["heldAs"]}} [details]
    */
-  constructor(code, message, { status, inDoubt = false, cause, missing, violations = [], doubt } = {}) {
+  constructor(code, message, details = {}) {
+    checkCall("new ParleyError(code, message, details)", arguments, DETAILS);
+    const { status, inDoubt = false, cause, missing, violations = [], doubt, heldAs } = details;
     super(inDoubt ? `${message} (the write may have been applied)` : message, cause === undefined ? {} : { cause });
     // Programs recognise an aborted call by this name, as they do with Node.js's own modules.
     this.name = code === "aborted" ? "AbortError" : "ParleyError";
@@ -16,6 +21,7 @@ class ParleyError extends Error {
     this.missingPermission = missing;
     this.violations = violations;
     this.doubt = doubt;
+    this.heldAs = heldAs;
     /** @type {"unknown" | "not-applied"} */
     this.outcome = inDoubt ? "unknown" : "not-applied";
   }

@@ -1,4 +1,6 @@
 "use strict";
+const { checkCall, checkEnding } = require("./arguments.js");
+const { BIND_OPTIONS } = require("./binding.js");
 const { ParleyError } = require("./errors.js");
 const { stringify } = require("./json.js");
 const { convert } = require("./schema.js");
@@ -11,7 +13,9 @@ const { reasonFor } = require("./values.js");
  * @param {api.Values} first
  * @param {api.BindOptions<T>} [options]
  */
-async function fakeBinding(first, { schema, onChange } = {}) {
+async function fakeBinding(first, options = {}) {
+  checkCall("fakeBinding(values, options)", arguments, BIND_OPTIONS);
+  const { schema, onChange } = options;
   /** @type {T} */
   let current;
   /** @type {string[]} */
@@ -23,6 +27,7 @@ async function fakeBinding(first, { schema, onChange } = {}) {
     },
     rejections,
     async set(values) {
+      checkCall("binding.set(values)", arguments);
       const text = stringify(treeOf(values));
       try {
         const config = await convert({ text }, schema);
@@ -33,10 +38,13 @@ async function fakeBinding(first, { schema, onChange } = {}) {
       }
     },
     reject(reason) {
+      checkCall("binding.reject(reason)", arguments);
       rejections.push(reason);
       return false;
     },
-    async close() {},
+    async close() {
+      checkEnding("binding.close()", arguments);
+    },
     async [Symbol.asyncDispose]() {},
   };
   await binding.set(first);

@@ -1,14 +1,15 @@
 "use strict";
-const { randomUUID } = process.getBuiltinModule("node:crypto");
+const { checkCall, checkEnding } = require("./arguments.js");
 const { ParleyError, aborted, hasCode, messageOf } = require("./errors.js");
+const { checkDuration, checkFunction } = require("./settings.js");
 const { anyOf, sleep } = require("./signals.js");
+const { encodeTransaction } = require("./transaction.js");
+const { checkPrefix, checkRevision, contentTypeOf, decodeEntry, entry, locate, writeHeaders } = require("./wire.js");
 
 /** A node that has lost its majority still serves a watch, so it is probed before the poll's time is up. */
 const WATCH_QUIET = 4000;
 const POLL_SPACING = 500;
-const TEXT = "text/plain; charset=utf-8";
-/** Programs may pass objects with members of their own, so a write refuses only those that look like a condition. */
-const UNKNOWN_CONDITION = /^(?!ifRevision$)(if|fence|locks$)/;
+const CONFLICT_PAUSE_MAX = 250;
 
 /**
  * @import * as api from "../index.js"
@@ -25,61 +26,123 @@ class Keys {
   }
 
   /** @type {api.Keys["get"]} */
-  async get(key, { signal } = {}) {
+  async get(key, options) {
+    checkCall("keys.get(key, options)", arguments, ["signal"]);
+    return (await this.#read(key, options?.signal)).found;
+  }
+
+  /** @type {(key: string, signal?: AbortSignal) => Promise<{found?: api.Entry, lease?: string}>} */
+  async #read(key, signal) {
     try {
       const reply = await this.#cluster.send({ method: "GET", ...locate(key), signal });
-      return entry(key, reply.body, reply.integer("etag"));
+      return { found: entry(key, reply.body, reply.integer("etag")), lease: reply.headers["parley-lease"] };
     } catch (error) {
-      if (hasCode(error, "no-such-key")) return undefined;
+      if (hasCode(error, "no-such-key")) return {};
       throw error;
     }
   }
 
   /** @type {api.Keys["put"]} */
   async put(key, value, options = {}) {
-    if (typeof value !== "string" && !(value instanceof Uint8Array)) {
-      throw new TypeError("a value must be a string or a Uint8Array");
-    }
-    const type = typeof value === "string" ? TEXT : "application/octet-stream";
+    checkCall("keys.put(key, value, options)", arguments, ["ifRevision", "lock", "ttl", "signal"]);
+    const { ttl } = options;
+    const query = ttl === undefined ? "" : `?ttl=${checkDuration("ttl", ttl, 1000, Number.MAX_SAFE_INTEGER)}ms`;
+    return (await this.#store(key, value, query, options)).revision;
+  }
+
+  /**
+   * @param {string} key
+   * @param {string | Uint8Array} value
+   * @param {string} query
+   * @param {api.WriteOptions} options
+   */
+  async #store(key, value, query, options) {
+    const { path, headers } = locate(key);
+    Object.assign(headers, { "Content-Type": contentTypeOf(value) }, writeHeaders(options));
     // The copy keeps all attempts identical, even if the caller reuses its buffer.
-    const reply = await this.#write("PUT", key, options, { "Content-Type": type }, Buffer.from(value));
-    return reply.integer("parley-revision");
+    const body = Buffer.from(value);
+    const reply = await this.#cluster.send({
+      method: "PUT",
+      path: path + query,
+      headers,
+      body,
+      signal: options.signal,
+    });
+    return { body, revision: reply.integer("parley-revision") };
+  }
+
+  /** @type {api.Keys["update"]} */
+  async update(key, change, options = {}) {
+    checkCall("keys.update(key, change, options)", arguments, ["lock", "signal"]);
+    checkFunction("the change", change);
+    const { lock, signal } = options;
+    const deadline = performance.now() + this.#cluster.settings.timeout;
+    for (let conflicts = 1; ; conflicts++) {
+      const { found, lease } = await this.#read(key, signal);
+      const ifRevision = found?.revision ?? 0n;
+      const value = await change(found?.value, found);
+      try {
+        const query = lease ? `?lease=${encodeURIComponent(lease)}` : "";
+        const { body, revision } = await this.#store(key, value, query, { ifRevision, lock, signal });
+        return { key, value: typeof value === "string" ? value : body.toString(), bytes: body, revision };
+      } catch (error) {
+        // A lease that has ended since the read took the key with it. Both refusals prove that nothing was written.
+        if (!hasCode(error, "precondition-failed", "lease-not-found") || performance.now() >= deadline) throw error;
+      }
+      await sleep(
+        Math.random() * Math.min(5 * 2 ** conflicts, CONFLICT_PAUSE_MAX),
+        anyOf(this.#cluster.closed, signal),
+      );
+    }
   }
 
   /** @type {api.Keys["delete"]} */
   async delete(key, options = {}) {
-    return (await this.#write("DELETE", key, options, {})).integer("parley-deleted") > 0n;
+    checkCall("keys.delete(key, options)", arguments, ["ifRevision", "lock", "signal"]);
+    const { path, headers } = locate(key);
+    Object.assign(headers, writeHeaders(options));
+    const reply = await this.#cluster.send({ method: "DELETE", path, headers, signal: options.signal });
+    return reply.integer("parley-deleted") > 0n;
   }
 
-  /**
-   * @param {string} method
-   * @param {string} key
-   * @param {api.WriteOptions} options
-   * @param {Record<string, string>} headers
-   * @param {Buffer} [body]
-   */
-  #write(method, key, options, headers, body) {
-    const [unknown] =
-      Object.entries(options).find(([name, set]) => set !== undefined && UNKNOWN_CONDITION.test(name)) ?? [];
-    if (unknown) throw new TypeError(`there is no option ${unknown}; the conditions are ifRevision and lock`);
-    const target = locate(key);
-    Object.assign(headers, target.headers, writeHeaders(options));
-    return this.#cluster.send({ method, path: target.path, headers, body, signal: options.signal });
+  /** @type {api.Keys["deletePrefix"]} */
+  async deletePrefix(prefix, options = {}) {
+    checkCall("keys.deletePrefix(prefix, options)", arguments, ["lock", "signal"]);
+    if (prefix === "") throw new TypeError("the prefix must not be empty, because that would delete all keys");
+    const request = { method: "DELETE", path: `/v1/kv?${prefixQuery(prefix)}`, headers: writeHeaders(options) };
+    return (await this.#cluster.send({ ...request, signal: options.signal })).json("deleted").deleted;
+  }
+
+  /** @type {api.Keys["transaction"]} */
+  async transaction(transaction, options = {}) {
+    checkCall("keys.transaction(transaction, options)", arguments, ["lock", "signal"]);
+    const request = { method: "POST", path: "/v1/txn", body: encodeTransaction(transaction) };
+    const reply = await this.#cluster.send({ ...request, headers: writeHeaders(options), signal: options.signal });
+    const { succeeded, revision, results } = reply.json("succeeded", "revision", "results");
+    const reads = /** @type {Record<string, any>[]} */ (results).filter((result) => "get" in result);
+    const entries = reads.map(({ get }) => (get.item ? decodeEntry(get.item) : undefined));
+    return { succeeded, revision: BigInt(revision), entries };
   }
 
   /** @type {api.Keys["list"]} */
-  async *list(prefix, { signal } = {}) {
-    for await (const page of readPages(this.#cluster, prefix, signal)) yield* page.items.map(decodeEntry);
+  list(prefix, options) {
+    checkCall("keys.list(prefix, options)", arguments, ["signal"]);
+    return entriesOf(readPages(this.#cluster, prefix, options?.signal));
   }
 
   /** @type {api.Keys["watch"]} */
-  async watch(prefix, { from, signal } = {}) {
+  async watch(prefix, options = {}) {
+    checkCall("keys.watch(prefix, options)", arguments, ["from", "signal"]);
+    const { from, signal } = options;
     // Only a watch that starts now needs a quorum to begin. Later polls wait through outages.
     const start = from === undefined ? "" : `&from=${checkRevision("from", from)}&consistency=stale`;
     const first = await poll(this.#cluster, watchPath(prefix) + start, 0, signal);
     const closing = new AbortController();
     const changes = this.#follow(prefix, BigInt(from ?? 0), first, closing.signal, signal);
-    const close = () => closing.abort();
+    const close = (/** @type {unknown[]} */ ...args) => {
+      checkEnding("watch.close()", args);
+      closing.abort();
+    };
     return { [Symbol.asyncIterator]: () => changes, close, [Symbol.dispose]: close };
   }
 
@@ -113,7 +176,7 @@ class Keys {
 
 /** @type {(cluster: Cluster, prefix: string, signal?: AbortSignal) => AsyncGenerator<Record<string, any>>} */
 async function* readPages(cluster, prefix, signal) {
-  const path = `/v1/kv?prefix=${encode("a prefix", prefix)}&limit=1000`;
+  const path = `/v1/kv?${prefixQuery(prefix)}&limit=1000`;
   for (let after = ""; ;) {
     const page = (await cluster.send({ method: "GET", path: path + after, signal })).json("items");
     yield page;
@@ -122,8 +185,16 @@ async function* readPages(cluster, prefix, signal) {
   }
 }
 
+/** @param {AsyncIterable<Record<string, any>>} pages */
+async function* entriesOf(pages) {
+  for await (const page of pages) yield* page.items.map(decodeEntry);
+}
+
 /** @param {string} prefix */
-const watchPath = (prefix) => `/v1/watch?prefix=${encode("a prefix", prefix)}`;
+const prefixQuery = (prefix) => `prefix=${encodeURIComponent(checkPrefix(prefix))}`;
+
+/** @param {string} prefix */
+const watchPath = (prefix) => `/v1/watch?${prefixQuery(prefix)}`;
 
 /**
  * Yields the given page of a watch and all later ones. A page has the events of one revision.
@@ -178,52 +249,6 @@ async function poll(cluster, path, hold, signal) {
   return { ...reply.json("events", "next"), log: reply.headers["parley-log"] ?? "" };
 }
 
-/** @param {api.WriteOptions} options */
-function writeHeaders({ ifRevision, lock }) {
-  /** @type {Record<string, string>} */
-  const headers = { "Idempotency-Key": randomUUID() };
-  if (lock) headers["Parley-Fence"] = "fence" in lock ? String(lock.fence) : `${lock.name}:${lock.token}`;
-  if (ifRevision !== undefined) {
-    const revision = checkRevision("ifRevision", ifRevision);
-    Object.assign(headers, revision === 0n ? { "If-None-Match": "*" } : { "If-Match": `"${revision}"` });
-  }
-  return headers;
-}
-
-/** @type {(key: string, route?: string) => {path: string, headers: Record<string, string>}} */
-function locate(key, route = "/v1/kv/") {
-  if (key === "") throw new TypeError("a key must not be empty");
-  const path = `${route}${encode("a key", key).replaceAll("%2F", "/").replaceAll(".", "%2E")}`;
-  // A proxy that merges slashes or resolves dots would turn this key into another. The header lets the node notice.
-  return { path, headers: /\/[/.]/.test(`/${key}`) ? { "Parley-Path": path } : {} };
-}
-
-/** @type {(what: string, text: string) => string} */
-function encode(what, text) {
-  if (typeof text !== "string") throw new TypeError(`${what} must be a string`);
-  return encodeURIComponent(text);
-}
-
-/** @type {(what: string, revision: bigint | number) => bigint} */
-function checkRevision(what, revision) {
-  if ((typeof revision === "bigint" || Number.isSafeInteger(revision)) && revision >= 0) return BigInt(revision);
-  throw new TypeError(`${what} must be a bigint or a safe integer, and not negative`);
-}
-
-/** @type {(key: string, bytes: Buffer, revision: bigint) => api.Entry} */
-const entry = (key, bytes, revision) => ({ key, value: bytes.toString(), bytes, revision });
-
-/** @param {Record<string, any>} item */
-function decodeEntry(item) {
-  const bytes = "value_base64" in item ? Buffer.from(item.value_base64, "base64") : Buffer.from(item.value);
-  return entry(item.key, bytes, BigInt(item.mod_revision));
-}
-
 exports.Keys = Keys;
-exports.TEXT = TEXT;
-exports.checkRevision = checkRevision;
-exports.decodeEntry = decodeEntry;
 exports.followPages = followPages;
-exports.locate = locate;
 exports.readPages = readPages;
-exports.writeHeaders = writeHeaders;

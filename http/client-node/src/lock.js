@@ -1,22 +1,23 @@
 "use strict";
 const { randomUUID } = process.getBuiltinModule("node:crypto");
+const { checkEnding } = require("./arguments.js");
+const { encodeName, refuseToWaitForItself } = require("./claims.js");
 const { ParleyError, hasCode, messageOf } = require("./errors.js");
-const { checkDuration, checkName } = require("./settings.js");
+const { checkDuration } = require("./settings.js");
 const { sleep } = require("./signals.js");
 
 const LEASE_ENDED = ["no-such-lease", "lease-not-found", "fenced"];
 const ROUND_SECONDS_MAX = 10;
 const WAIT_MAX = 300_000;
 const RETRY_DELAY = 200;
+const NEW_LEASE_AGE = 250;
 const RELEASE_LIMITS = { timeout: 5000, attempt: 2500 };
-const LOCK = { route: "/v1/locks/", fencePrefix: "", ownerFields: ["owner"] };
-/** An election follows the same protocol under other names. */
-const ELECTION = { route: "/v1/elections/", fencePrefix: "election/", ownerFields: ["candidate", "value"] };
 
 const checkTtl = (ttl = 15_000) => checkDuration("ttl", ttl, 3000, 86_400_000);
 
 /**
  * @import * as api from "../index.js"
+ * @import { Claim } from "./claims.js"
  * @import { Cluster } from "./cluster.js"
  */
 
@@ -67,49 +68,66 @@ class Lease {
 /**
  * Waits in short rounds, which any node can serve, so that the place in the queue survives a failover.
  *
- * @type {(cluster: Cluster, name: string, options: api.LockOptions, signal: AbortSignal, kind?: typeof LOCK) => Promise<Lock>}
+ * @type {(cluster: Cluster, claim: Claim, options: api.WaitOptions, signal: AbortSignal) => Promise<Lock>}
  */
-async function acquire(cluster, name, { wait = 0, ttl }, signal, kind = LOCK) {
-  const path = kind.route + checkName("a lock's name", name);
-  const owner = Object.fromEntries(kind.ownerFields.map((field) => [field, cluster.settings.name]));
+async function acquire(cluster, claim, { wait = 0, ttl }, signal) {
+  const { kind, name, path } = claim;
   const deadline = performance.now() + checkDuration("wait", wait, 0, Infinity);
   ttl = checkTtl(ttl);
+  if (wait > 0) refuseToWaitForItself(cluster, claim);
   const round = Math.max(1, Math.min(Math.floor(ttl / 4000), ROUND_SECONDS_MAX));
-  const headers = { Prefer: `respond-async, wait=${round}` };
+  const headers = { Prefer: `respond-async, wait=${round}`, ...exemption(cluster, name) };
   /** @type {Lease | undefined} */
-  let lease = await Lease.grant(cluster, ttl, signal);
-  for (;;) {
+  let lease;
+  let requestedAt = 0;
+  for (let hasWarned = false; ;) {
+    /** @type {string | undefined} */
+    let fence;
     try {
-      lease ??= await Lease.grant(cluster, ttl, signal);
+      if (!lease) [requestedAt, lease] = [performance.now(), await Lease.grant(cluster, ttl, signal)];
       const left = Math.ceil(Math.min(Math.max(deadline - performance.now(), 0), WAIT_MAX));
-      const body = JSON.stringify({ ...owner, lease: lease.id, wait: `${left}ms` });
-      const reply = await cluster.send({
-        method: "POST",
-        path,
-        headers,
-        body,
-        hold: Math.min(left, round * 1000),
-        signal,
-      });
+      const body = JSON.stringify({ ...claim.fields, lease: lease.id, wait: `${left}ms` });
+      const hold = Math.min(left, round * 1000);
+      const reply = await cluster.send({ method: "POST", path, headers, body, hold, signal });
       if (reply.status !== 202) {
         const token = BigInt(reply.json("token").token);
-        const fence = `${kind.fencePrefix}${name}:${token}`;
-        // The grant may have been made long before its response arrived.
-        return new Lock(name, token, fence, lease, await lease.renew(signal, fence));
+        fence = `${claim.fence}:${token}`;
+        // The grant may have been made long before its response arrived, unless the whole lease is new.
+        const isNew = performance.now() - requestedAt < NEW_LEASE_AGE;
+        return new Lock(name, token, fence, lease, isNew ? requestedAt : await lease.renew(signal, fence));
       }
-      if (left === 0) throw new ParleyError("lock-held", `the lock ${name} is held by another client`);
+      if (left === 0) {
+        const heldAs = reply.json().held_as;
+        const how = heldAs && heldAs !== kind ? ` as ${heldAs === "election" ? "an" : "a"} ${heldAs}` : "";
+        throw new ParleyError("lock-held", `the ${kind} ${name} is held by another client${how}`, { heldAs });
+      }
       await lease.renew(signal);
     } catch (error) {
-      if (hasCode(error, ...LEASE_ENDED)) lease = undefined;
-      if (performance.now() >= deadline || !hasCode(error, "unavailable", "lock-held", ...LEASE_ENDED)) {
+      // Before a grant, only the fence of this program's process can be refused, and waiting does not bring it back.
+      const hasLeaseEnded = hasCode(error, ...LEASE_ENDED) && (fence !== undefined || !hasCode(error, "fenced"));
+      if (hasLeaseEnded) lease = undefined;
+      if (performance.now() >= deadline || !(hasLeaseEnded || hasCode(error, "unavailable", "lock-held"))) {
         // An abandoned place would be granted the lock, and block the other waiters until its lease expires.
         await lease?.revoke();
         throw error;
+      }
+      if (hasCode(error, "unavailable") && !hasWarned) {
+        cluster.warn(`still waiting for the ${kind} ${name}: ${messageOf(error)}`);
+        hasWarned = true;
       }
       await sleep(Math.min(RETRY_DELAY, deadline - performance.now()), signal);
     }
   }
 }
+
+/**
+ * A process of the cluster holds its name, but lets its own program pass.
+ *
+ * @param {Cluster} cluster
+ * @param {string} name
+ */
+const exemption = ({ settings: { process } }, name) =>
+  process?.name === name && { "Parley-Fence": `process/${encodeName(name)}:${process.token}` };
 
 /** @implements {api.Lock} */
 class Lock {
@@ -142,7 +160,8 @@ class Lock {
     return !this.signal.aborted && performance.now() < this.#safeUntil;
   }
 
-  release() {
+  async release() {
+    checkEnding("lock.release()", arguments);
     this.#released.abort();
     this.#end("lock-released", "was released");
     return (this.#revocation ??= this.#lease.revoke());
@@ -195,7 +214,6 @@ class Lock {
   }
 }
 
-exports.ELECTION = ELECTION;
 exports.LEASE_ENDED = LEASE_ENDED;
 exports.Lease = Lease;
 exports.Lock = Lock;

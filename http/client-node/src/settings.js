@@ -44,6 +44,8 @@ function resolveSettings(options, env) {
     certificateFile,
     certificateKeyFile: options.certificateKeyFile ?? env.PARLEY_CERTIFICATE_KEY_FILE,
     certificatePasswordFile: options.certificatePasswordFile ?? env.PARLEY_CERTIFICATE_PASSWORD_FILE,
+    // The process of the cluster whose program this is.
+    process: env.PARLEY_PROCESS && env.PARLEY_TOKEN ? { name: env.PARLEY_PROCESS, token: env.PARLEY_TOKEN } : undefined,
   };
 }
 
@@ -59,18 +61,6 @@ function parseEndpoint(text, defaultScheme) {
 function checkName(what, name) {
   if (typeof name === "string" && NAME.test(name)) return name;
   throw new TypeError(`${what} must be ${NAME_RULE}, but is "${name}"`);
-}
-
-/**
- * A mistyped condition would otherwise make a write unconditional.
- *
- * @type {<T extends object>(options: T, ...known: (keyof T & string)[]) => T}
- */
-function checkOptions(options, ...known) {
-  if (typeof options !== "object") throw new TypeError("the options must be an object");
-  const unknown = Object.keys(options).find((name) => !known.some((option) => option === name));
-  if (unknown) throw new TypeError(`there is no option ${unknown}; the options are ${known.join(", ")}`);
-  return options;
 }
 
 /** @type {(what: string, value: unknown) => void} */
@@ -131,6 +121,5 @@ async function read(variable, file, { name, fatal } = TEXT) {
 exports.checkDuration = checkDuration;
 exports.checkFunction = checkFunction;
 exports.checkName = checkName;
-exports.checkOptions = checkOptions;
 exports.readCredentials = readCredentials;
 exports.resolveSettings = resolveSettings;

@@ -1,82 +1,98 @@
 "use strict";
+const { once } = process.getBuiltinModule("node:events");
+const { asOwner, electionClaim } = require("./claims.js");
 const { hasCode, messageOf } = require("./errors.js");
-const { ELECTION, Lock, acquire, checkTtl } = require("./lock.js");
-const { checkFunction, checkName } = require("./settings.js");
-const { anyOf, sleep } = require("./signals.js");
+const { acquire, checkTtl } = require("./lock.js");
+const { checkFunction } = require("./settings.js");
+const { sleep } = require("./signals.js");
 const { RETRY_DELAY_MAX, retryDelay } = require("./task.js");
+const { Leadership } = require("./term.js");
+
+const MARK_TIMEOUT = 5000;
+const RETURNED =
+  "keeps its term although its function has returned; term.onStop stops its work, and term.release resigns";
 
 /**
  * @import * as api from "../index.js"
+ * @import { Cluster } from "./cluster.js"
  * @import { Task, Work } from "./task.js"
  */
 
 /**
- * Runs a function on the one instance that leads an election. The term is renewed until the function has settled, so
- * that a successor does not start before then.
+ * A function that returns may have started work that goes on, so the instance keeps its term.
  *
- * @param {import("./cluster.js").Cluster} cluster
- * @param {string} name
- * @param {(term: api.Term) => unknown} run
- * @param {number} [ttl]
- * @returns {Work}
+ * @type {(cluster: Cluster, name: string, run: (term: api.Term) => unknown, ttl?: number) => Work}
  */
 function singleton(cluster, name, run, ttl) {
   checkFunction("a singleton", run);
-  /** @type {Lock | undefined} */
-  let leadership;
+  const claim = electionClaim(cluster, name);
+  let hasWarned = false;
+
+  /** @type {(term: api.Term, task: Task) => Promise<void>} */
+  async function lead(term, task) {
+    const { signal } = term;
+    await run(term);
+    if (signal.aborted) return;
+    const ended = once(signal, "abort");
+    if (!hasWarned) task.warn(RETURNED);
+    hasWarned = true;
+    const path = `${claim.path}/holders/${term.token}/returned`;
+    // The mark only informs operators, and a cluster with nodes of version 1.5 refuses it.
+    cluster.send({ method: "PUT", path, timeout: MARK_TIMEOUT, signal }).catch(() => {});
+    await ended;
+  }
+
+  return candidacy(cluster, claim, lead, ttl);
+}
+
+/**
+ * Calls `lead` on the one instance that leads an election, and resigns when it has settled. The term is renewed until
+ * then, so that a successor does not start earlier.
+ *
+ * @param {Cluster} cluster
+ * @param {import("./claims.js").Claim} claim
+ * @param {(term: api.Term, task: Task) => Promise<void>} lead
+ * @param {number} [givenTtl]
+ * @returns {Work}
+ */
+function candidacy(cluster, claim, lead, givenTtl) {
+  const ttl = checkTtl(givenTtl);
+  /** @type {import("./lock.js").Lock | undefined} */
+  let lock;
   let crashes = 0;
 
   /** @param {Task} task */
   async function step(task) {
-    const campaign = (/** @type {number} */ wait) => acquire(cluster, name, { ttl, wait }, task.signal, ELECTION);
-    leadership = await campaign(0).catch((error) => {
+    const campaign = (/** @type {number} */ wait) => acquire(cluster, claim, { ttl, wait }, task.signal);
+    lock = await campaign(0).catch((error) => {
       if (!hasCode(error, "lock-held")) throw error;
       task.succeeded();
       return campaign(Infinity);
     });
     task.succeeded();
-    followLoss(leadership, task);
-    const stop = anyOf(leadership.signal, task.signal);
+    const holding = { cluster, claim, lock };
+    const leadership = new Leadership(holding, task, ttl);
+    const { term } = leadership;
     const began = performance.now();
     try {
       // The pause lets the caller receive the task first, to which the function may refer.
-      if (await sleep(0, stop)) await run(withSignal(leadership, stop));
+      if (await sleep(0, term.signal)) await asOwner(holding, () => lead(term, task));
       crashes = 0;
     } catch (error) {
-      if (!isAbortOf(stop, error)) {
+      if (!isAbortOf(term.signal, error)) {
         task.warn(`has failed: ${messageOf(error)}`);
         crashes = performance.now() - began < RETRY_DELAY_MAX ? crashes + 1 : 1;
       }
     }
-    await leadership.release();
+    await leadership.end();
     await sleep(retryDelay(Math.max(crashes - 1, 0)), task.signal);
   }
 
-  const subject = `the singleton ${checkName("a singleton's name", name)}`;
-  return { subject, step, release: () => leadership?.release(), grace: checkTtl(ttl) };
+  return { subject: `the singleton ${claim.name}`, step, release: () => lock?.release(), grace: ttl };
 }
-
-/** @type {(term: Lock, task: Task) => void} */
-function followLoss(term, task) {
-  term.signal.addEventListener("abort", () => {
-    if (!hasCode(term.signal.reason, "lock-lost")) return;
-    task.warn(`has lost its term: ${messageOf(term.signal.reason)}`);
-    void Lock.renewOnceMore(term);
-  });
-}
-
-/** @type {(term: api.Term, signal: AbortSignal) => api.Term} */
-const withSignal = (term, signal) => ({
-  ...term,
-  signal,
-  get held() {
-    return term.held;
-  },
-  release: () => term.release(),
-  [Symbol.asyncDispose]: () => term.release(),
-});
 
 /** @type {(signal: AbortSignal, error: any) => boolean} */
 const isAbortOf = (signal, error) => signal.aborted && (error === signal.reason || error?.name === "AbortError");
 
+exports.candidacy = candidacy;
 exports.singleton = singleton;

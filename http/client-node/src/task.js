@@ -1,4 +1,5 @@
 "use strict";
+const { asNewOwner } = require("./claims.js");
 const { aborted, hasCode, messageOf } = require("./errors.js");
 const { Monitor, anyOf, sleep } = require("./signals.js");
 
@@ -35,7 +36,7 @@ class Task {
     this.#work = work;
     this.signal = anyOf(this.#stop.signal, ...parents);
     this.signal.addEventListener("abort", () => this.#monitor.notify());
-    void this.#repeat();
+    void asNewOwner(() => this.#repeat());
     this.ended = this.#end();
   }
 

@@ -34,7 +34,7 @@ describe("coordination", { concurrency: true }, () => {
     const { config, keys } = clientOf(t, [node]);
     await assert.rejects(keys.put("a", "1", { if_revision: 3 }), /no option if_revision/);
     await assert.rejects(keys.delete("a", { ifUnchanged: { prefix: "a", since: 3 } }), /no option ifUnchanged/);
-    await assert.rejects(config.setClusterWide({ a: 1 }, { comment: "why" }, { ifRevision: 3 }), /one object/);
+    await assert.rejects(config.setClusterWide({ a: 1 }, { comment: "why" }, { ifRevision: 3 }), /extra argument/);
     await config.setClusterWide({ a: 1 }, undefined, { ifRevision: 3 });
     await config.delete("a", { delete: ["b"] });
     assert.equal(node.requests[0].headers["if-match"], '"3"');
@@ -79,7 +79,7 @@ describe("coordination", { concurrency: true }, () => {
     const client = clientOf(t, [node]);
     for (const value of [undefined, [NaN], new Map()])
       await assert.rejects(client.config.setClusterWide("a", value), TypeError);
-    await assert.rejects(client.singleton("a/b", granted), TypeError);
+    await assert.rejects(client.singleton("..", granted), TypeError);
     await assert.rejects(client.singleton("a"), TypeError);
     await assert.rejects(client.oncePer("a", 3600, granted), RangeError);
     await assert.rejects(client.config.setClusterWide("a", 1, { if_revision: 1 }), /no option if_revision/);

@@ -22,6 +22,16 @@ export async function use(parley: Client, error: unknown) {
   await using task = await parley.instances("orders");
   await using lock = await parley.lock("printer");
   const revision: bigint = await parley.keys.put("a", "1", { lock });
+  const total: number = await parley.lock("a", async (lock) => parley.keys.deletePrefix("a/", { lock }), { shared: true });
+  await using permits = await parley.semaphore("pool", 3, { permits: 2 });
+  await parley.singleton("a", (term) => term.onStop(async () => {}));
+  await parley.onSchedule("a", "0 2 * * *", (due) => due.getTime(), { zone: "UTC" });
+  await parley.keys.update("a", (value = "0") => value + "1");
+  const { entries } = await parley.keys.transaction({ when: [{ key: "a", revision }], then: [{ get: "a" }] });
+  // @ts-expect-error: the key may be missing
+  entries[0].value;
+  // @ts-expect-error: a missing entry has no revision
+  await parley.keys.transaction({ when: [{ key: "a", revision: entries[0]?.revision }] });
   using watch = await parley.keys.watch("a", { from: revision });
   for await (const change of watch) if (change.type === "put") change.value;
   return error instanceof ParleyError && error.outcome === "unknown";

@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Client } from "parley-client";
 import { z } from "zod";
 
@@ -43,10 +44,35 @@ async function forward(watch) {
 async function lead(term, style) {
   terms.set(Number(term.token), term);
   emit({ event: "term-began", token: term.token });
+  const announceEnd = () => emit({ event: "term-ended", token: term.token });
+  if (style === "returning" || style === "resigning") {
+    term.onStop(announceEnd);
+    if (style === "resigning") await term.release();
+    return;
+  }
   await once(term.signal, "abort");
-  emit({ event: "term-ended", token: term.token });
+  announceEnd();
   if (style === "stubborn") await new Promise(() => {});
 }
+
+const fence = ({ lock, term }) => ((lock ?? term ?? null) === null ? {} : { lock: locks.get(lock) ?? terms.get(term) });
+const condition = ({ if_revision: ifRevision = null }) => (ifRevision === null ? {} : { ifRevision });
+const operation = ({ op, key, value }) => (op === "put" ? { put: key, value } : { [op]: key });
+
+/** Calls `run` as the owner of a lock or a term, which ends afterwards. */
+async function asOwner(kind, name, run) {
+  if (kind === "lock") return parley.lock(name, run);
+  const { promise, resolve, reject } = Promise.withResolvers();
+  const task = await parley.singleton(name, () => run().then(resolve, reject));
+  await promise.finally(task.close);
+}
+
+const SLIPS = {
+  "empty-condition": [{ ifRevision: undefined }],
+  "empty-fence": [{ lock: undefined }],
+  "misspelt-option": [{ ifRevison: 0 }],
+  "extra-argument": [{}, { ifRevision: 0 }],
+};
 
 const operations = {
   async bind({ application, profiles, cache, timeout }) {
@@ -63,8 +89,26 @@ const operations = {
     const entry = await parley.keys.get(key);
     return { value: entry?.value ?? null, revision: entry?.revision ?? 0 };
   },
-  async put({ key, value, if_revision: ifRevision, lock, term }) {
-    return { revision: await parley.keys.put(key, value, { ifRevision, lock: locks.get(lock) ?? terms.get(term) }) };
+  async put(request) {
+    const options = { ...condition(request), ...fence(request), ttl: milliseconds(request.ttl) };
+    return { revision: await parley.keys.put(request.key, request.value, options) };
+  },
+  async slip({ what, key }) {
+    return { revision: await parley.keys.put(key, "slipped", ...SLIPS[what]) };
+  },
+  "delete-prefix": async (request) => ({ deleted: await parley.keys.deletePrefix(request.prefix, fence(request)) }),
+  async transaction({ when, then = [], otherwise = [], ...request }) {
+    const transaction = { when: when ?? [], then: then.map(operation), otherwise: otherwise.map(operation) };
+    const { entries, ...result } = await parley.keys.transaction(transaction, fence(request));
+    return { ...result, values: entries.map((entry) => entry?.value ?? null) };
+  },
+  async update({ key, workers, times, ...request }) {
+    const work = async () => {
+      for (let done = 0; done < times; done++) {
+        await parley.keys.update(key, (value = "0") => String(Number(value) + 1), fence(request));
+      }
+    };
+    await Promise.all(Array.from({ length: workers }, work));
   },
   async delete({ key }) {
     await parley.keys.delete(key);
@@ -77,8 +121,11 @@ const operations = {
   async watch({ prefix }) {
     forward(await parley.keys.watch(prefix)).catch((error) => console.error(`the watch failed: ${error.message}`));
   },
-  async lock({ name, ttl, wait }) {
-    const lock = await parley.lock(name, { ttl: milliseconds(ttl), wait: milliseconds(wait) });
+  async lock({ name, ttl, wait, shared, limit, permits }) {
+    const options = { ttl: milliseconds(ttl), wait: wait === "forever" ? Infinity : milliseconds(wait) };
+    const lock = await (limit === undefined
+      ? parley.lock(name, { ...options, shared })
+      : parley.semaphore(name, limit, { ...options, permits }));
     locks.set(name, lock);
     lock.signal.addEventListener("abort", () => {
       if (lock.signal.reason.code === "lock-lost") emit({ event: "lock-lost", name });
@@ -86,14 +133,23 @@ const operations = {
     return { token: lock.token };
   },
   unlock: ({ name }) => locks.get(name).release(),
+  async "nested-lock"({ name, outer, inner, elsewhere }) {
+    const [nothing, options] = [() => {}, { wait: 60_000 }];
+    const ask = () =>
+      inner === "lock" ? parley.lock(name, nothing, options) : parley.semaphore(name, 2, nothing, options);
+    if (!elsewhere) return asOwner(outer, name, ask);
+    const { promise: isHeld, resolve } = Promise.withResolvers();
+    await Promise.all([isHeld.then(ask), asOwner(outer, name, () => (resolve(), sleep(1000)))]);
+  },
+  time: async (request) => (await import("./timing.mjs")).time(parley, request),
   async typed({ application, profiles }) {
     const schema = z.object({ db: z.object({ max_size: z.int() }) });
     const typed = await parley.bind(application, { profiles, schema });
     await typed.close();
     return typed.current.db;
   },
-  "set-cluster-wide"({ changes, if_revision: ifRevision, wait_for_all: waitForAll, allow }) {
-    const options = { ifRevision, waitForAll, allow };
+  "set-cluster-wide"({ changes, wait_for_all: waitForAll, allow, ...request }) {
+    const options = { ...condition(request), waitForAll, allow };
     const entries = Object.entries(changes);
     if (entries.length === 1) {
       const [[path, value]] = entries;
@@ -115,6 +171,10 @@ const operations = {
     };
     tasks[op] = await parley.oncePer(name, milliseconds(period), job, { ttl: milliseconds(ttl) });
   },
+  async "on-schedule"({ op, name, schedule, zone, ttl }) {
+    const job = (due) => emit({ event: "ran", period: due.getTime() });
+    tasks[op] = await parley.onSchedule(name, schedule, job, { zone, ttl: milliseconds(ttl) });
+  },
   async register({ op, service, address, ttl }) {
     tasks[op] = await parley.register(service, address, { ttl: milliseconds(ttl) });
   },
@@ -129,7 +189,8 @@ for await (const line of createInterface({ input: process.stdin })) {
   try {
     emit({ id: request.id, ok: true, ...(await operations[request.op](request)) });
   } catch (error) {
-    emit({ id: request.id, ok: false, error: error.message, outcome: error.outcome, type: error.code, doubt: error.doubt });
+    const { message, outcome, code, doubt, heldAs } = error;
+    emit({ id: request.id, ok: false, error: message, outcome, type: code, doubt, held_as: heldAs });
   }
 }
 await parley.close();

@@ -1,11 +1,13 @@
 "use strict";
 const { randomUUID } = process.getBuiltinModule("node:crypto");
+const { electionClaim } = require("./claims.js");
 const { ParleyError, hasCode, messageOf } = require("./errors.js");
 const { parseObject } = require("./json.js");
-const { Keys, locate } = require("./keys.js");
-const { checkDuration, checkFunction } = require("./settings.js");
+const { Keys } = require("./keys.js");
+const { checkFunction } = require("./settings.js");
 const { sleep } = require("./signals.js");
-const { singleton } = require("./singleton.js");
+const { candidacy } = require("./singleton.js");
+const { locate } = require("./wire.js");
 
 const READ_INTERVAL_MIN = 250;
 const READ_INTERVAL_MAX = 60_000;
@@ -17,22 +19,20 @@ const RESULT_TIMEOUT = 5000;
  */
 
 /**
- * The leader of an election claims a period before it runs the job, by raising the `start` in the key
- * `once-per/<name>` with a compare-and-swap. Because `start` only grows, no clock or pause can make a period run twice.
- * The time comes from the node, so that an instance with a wrong clock cannot claim a period of the distant future.
+ * The leader of an election claims a due time before it runs the job, by raising the `start` in the key
+ * `once-per/<name>` with a compare-and-swap. Because `start` only grows, no clock or pause can make it run twice.
  * The key also holds the result and the next due time, from which the nodes tell whether the job is healthy.
  *
  * @param {import("./cluster.js").Cluster} cluster
  * @param {string} name
- * @param {number} period
+ * @param {import("./timetable.js").Timetable} timetable
  * @param {(start: Date, term: Term) => unknown} job
  * @param {number} [ttl]
  * @returns {import("./task.js").Work}
  */
-function oncePer(cluster, name, period, job, ttl) {
+function recurringJob(cluster, name, timetable, job, ttl) {
   checkFunction("a job", job);
-  checkDuration("the period", period, 1000, 366 * 86_400_000);
-  if (period % 1000 !== 0) throw new RangeError(`the period must be whole seconds, but is ${period} milliseconds`);
+  const leader = candidacy(cluster, electionClaim(cluster, name), lead, ttl);
   const key = `once-per/${name}`;
   // Identifies this instance's next run, so that a read can settle a claim whose outcome is unknown.
   let claim = randomUUID();
@@ -46,35 +46,31 @@ function oncePer(cluster, name, period, job, ttl) {
   /** Returns the time until the next read, or undefined if the instance must resign. */
   async function runIfDue(/** @type {Term} */ term) {
     const reply = await read(term.signal);
-    const now = Date.parse(reply.headers.date ?? "");
-    if (Number.isNaN(now)) throw new Error("the node's response has no Date header");
-    const start = now - (now % period);
     /** @type {Run | undefined} */
-    const last = reply.status === 404 ? { start: -1 } : parseObject(reply.body.toString());
-    if (!last || !Number.isInteger(last.start))
+    const last = reply.status === 404 ? undefined : (parseObject(reply.body.toString()) ?? {});
+    if (last && !Number.isInteger(last.start))
       throw new Error(`the key ${key} does not hold the record of a periodic job`);
-    const lastStart = last.start * 1000;
-    const revision = reply.status === 404 ? 0n : reply.integer("etag");
-    const next = (start + period) / 1000;
+    const revision = last ? reply.integer("etag") : 0n;
+    const { now, latest, next, isOutdated } = await timetable.consult(last, reply, term.signal);
+    const instance = cluster.settings.name;
     const token = Number(term.token);
-    noteSuspension(lastStart > now + READ_INTERVAL_MAX);
-    if (lastStart < start) {
-      const previous = ["running", "failed"].includes(last.state) ? "failed" : undefined;
-      const instance = cluster.settings.name;
-      const run = { start: start / 1000, instance, claim, term: token, state: "running", previous, next };
+    noteSuspension((last?.start - now) * 1000 > READ_INTERVAL_MAX);
+    if (latest !== undefined && (!last || last.start < latest)) {
+      const previous = ["running", "failed"].includes(last?.state) ? "failed" : undefined;
+      const run = { start: latest, instance, claim, term: token, state: "running", previous, next };
       const claimed = await tryWrite(run, revision, term);
       return claimed ? runJob(run, claimed, term) : 0;
     }
-    if (lastStart === start && last.claim === claim) {
+    if (last?.claim === claim && last.start === latest) {
       if (last.term === token) return runJob(last, revision, term);
       // A node considers a run dead if its term has ended.
       await tryWrite({ ...last, term: token }, revision, term);
       return 0;
     }
-    // If the period has been made longer, the job would count as overdue.
-    if (last.state === "done" && last.next < next) await tryWrite({ ...last, next }, revision, term);
-    // The header has whole seconds, so the node's time may be up to a second later.
-    return Math.max(Math.min(start + period - now - 1000, READ_INTERVAL_MAX), READ_INTERVAL_MIN);
+    const record = last ?? { start: now, instance, state: "scheduled" };
+    if (isOutdated && !(await tryWrite({ ...record, next }, revision, term))) return READ_INTERVAL_MIN;
+    // The node's time has whole seconds, so it may be up to a second later.
+    return Math.max(Math.min((next - now - 1) * 1000, READ_INTERVAL_MAX), READ_INTERVAL_MIN);
   }
 
   /** @param {boolean} isInFuture */
@@ -145,11 +141,11 @@ function oncePer(cluster, name, period, job, ttl) {
     }
   }
 
-  const leader = singleton(cluster, name, lead, ttl);
   return {
     ...leader,
     async step(task) {
       closed = task.signal;
+      await timetable.verify?.(task.signal);
       // An instance that may not read the key must not keep the others from leading.
       await read(task.signal);
       await leader.step(task);
@@ -157,4 +153,4 @@ function oncePer(cluster, name, period, job, ttl) {
   };
 }
 
-exports.oncePer = oncePer;
+exports.recurringJob = recurringJob;
