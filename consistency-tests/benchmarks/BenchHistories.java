@@ -29,6 +29,7 @@ final class BenchHistories {
             Map.entry("fenced-writes", BenchHistories::locks),
             Map.entry("final-values", BenchHistories::finalValues),
             Map.entry("leases", BenchHistories::leases),
+            Map.entry("one-holder", BenchHistories::kinds),
             Map.entry("presence", BenchHistories::presence),
             Map.entry("probes", BenchHistories::probes),
             Map.entry("resumed-readers", BenchHistories::resumedReaders),
@@ -69,7 +70,14 @@ final class BenchHistories {
 
     private void locks() {
         while (hasRoom()) {
-            hold(anyName(), "");
+            hold("hold", anyName(), "");
+        }
+    }
+
+    private void kinds() {
+        List<String> kinds = List.of("lock", "semaphore", "election", "process");
+        while (hasRoom()) {
+            hold(kinds.get(random.nextInt(kinds.size())), anyName(), "");
         }
     }
 
@@ -80,14 +88,14 @@ final class BenchHistories {
             for (int i = 0; i < 2; i++) {
                 ok("leader", name, null, "{" + candidate + ",'token':" + (revision + 1) + "}");
             }
-            hold(name, "," + candidate + ",'resigned':true");
+            hold("hold", name, "," + candidate + ",'resigned':true");
         }
     }
 
-    private void hold(String name, String furtherFields) {
+    private void hold(String f, String name, String furtherFields) {
         long token = ++revision;
         String writes = List.of(++revision, ++revision).toString();
-        ok("hold", name, "'c" + operations + "'", "{'token':" + token + ",'revisions':" + writes + "," + held(1) + furtherFields + "}");
+        ok(f, name, "'c" + operations + "'", "{'token':" + token + ",'revisions':" + writes + "," + held(1) + furtherFields + "}");
     }
 
     private String held(int steps) {

@@ -129,6 +129,11 @@ public final class Checkers {
                 "hold, queue, abandon; holders fit into the limit, waiters keep their order, and leases end",
                 SemaphoreChecker::new);
         add(
+                "one-holder",
+                Evidence.RULES,
+                "lock, shared-lock, semaphore, election, process; a name is held as one kind at a time",
+                OneHolderChecker::new);
+        add(
                 "elections",
                 ModelEvidence.LEADERS,
                 "hold, leader; one leader at a time, seen in order",

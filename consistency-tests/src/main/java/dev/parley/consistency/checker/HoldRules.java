@@ -40,7 +40,7 @@ final class HoldRules {
         boolean isFirst = true;
         for (Boundary boundary : boundaries(holds)) {
             Operation hold = boundary.hold();
-            long permits = hold.number(hold.output(), "permits", 1);
+            long permits = permits(hold);
             if (!boundary.isStart()) {
                 current.remove(hold.id());
                 taken -= permits;
@@ -49,7 +49,7 @@ final class HoldRules {
             Operation oldest = current.isEmpty() ? hold : current.firstEntry().getValue();
             current.put(hold.id(), hold);
             taken += permits;
-            boolean fits = taken <= hold.number(hold.output(), "limit", 1);
+            boolean fits = taken <= limit(hold);
             // The first hold has nothing that it could overlap.
             if (!isFirst || !fits) {
                 judgement.apply(
@@ -66,12 +66,25 @@ final class HoldRules {
         }
     }
 
-    private static long overlapMillis(Operation later, Operation earlier) {
+    /** Whether two holders fit into the limit together. */
+    static boolean mayShare(Operation one, Operation other) {
+        return permits(one) + permits(other) <= limit(one);
+    }
+
+    private static long permits(Operation hold) {
+        return hold.number(hold.output(), "permits", 1);
+    }
+
+    private static long limit(Operation hold) {
+        return hold.number(hold.output(), "limit", 1);
+    }
+
+    static long overlapMillis(Operation later, Operation earlier) {
         long nanos = Math.min(held(later, "until"), held(earlier, "until")) - held(later, "from");
         return Math.ceilDiv(nanos, 1_000_000);
     }
 
-    private static long held(Operation hold, String boundary) {
+    static long held(Operation hold, String boundary) {
         return hold.number(hold.output().get("held"), boundary, 0);
     }
 

@@ -21,6 +21,7 @@ public enum Rule {
 
     OVERTAKEN("A write with the fence of a former holder is refused"),
     OVERLAPPING_HOLDS("A lock, a leadership or a permit lasts until its release or the end of its lease"),
+    TWO_KINDS("A name is held as one kind at a time: as a lock, a semaphore, an election or a process"),
     TOKEN_ORDER("Each fencing token is greater than all earlier tokens"),
     QUEUE_ORDER("Waiting clients get a lock in the order in which they queued"),
     FORMER_LEADER("Clients see the leaders of an election in order"),

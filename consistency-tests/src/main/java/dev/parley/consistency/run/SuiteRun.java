@@ -35,6 +35,7 @@ public record SuiteRun(String group, String workload, List<String> faults, List<
             Map.entry("callback", "kill+pause-worker"),
             Map.entry("cron", "kill"),
             Map.entry("presence", "kill"),
+            Map.entry("one-holder", "kill"),
             Map.entry("probes", "partition-one"));
 
     private static final List<String> QUICK_OTHERS = List.of("kill", "partition-one", "pause");

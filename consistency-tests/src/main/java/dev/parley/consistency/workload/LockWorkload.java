@@ -41,22 +41,27 @@ final class LockWorkload implements Workload {
         if (held.isEmpty()) {
             return Completion.fail(Json.of(owner), "not acquired");
         }
+        return Completion.ok(new Json.Obj(writeAndRelease(held.get(), key, owner, pauses, random)));
+    }
+
+    /** Writes three times under the fence, and returns the result of the hold, to which the caller may add fields. */
+    static Map<String, Json> writeAndRelease(Store.Hold held, String key, String owner, boolean pauses, Random random) {
         List<Json> revisions = new ArrayList<>();
         for (int write = 0; write < 3; write++) {
             if (pauses && write == 1) {
-                held.get().outlast(random);
+                held.outlast(random);
             }
-            Store.Written written = held.get().put(key, Json.of(owner + "." + write));
+            Store.Written written = held.put(key, Json.of(owner + "." + write));
             if (written.isDone()) {
                 revisions.add(written.revision());
             }
         }
         Map<String, Json> result = new LinkedHashMap<>();
-        result.put("held", held.get().heldUntilNow());
-        held.get().release();
-        result.put("token", Json.of(held.get().token()));
+        result.put("held", held.heldUntilNow());
+        held.release();
+        result.put("token", Json.of(held.token()));
         result.put("revisions", new Json.Array(revisions));
-        return Completion.ok(new Json.Obj(result));
+        return result;
     }
 
     @Override

@@ -218,21 +218,10 @@ final class SingletonWorkload implements Workload {
         return Checkers.named("singletons").orElseThrow();
     }
 
-    /** Removes the singletons, because other runs may follow on the same cluster. */
     @Override
     public void close() {
-        if (nodes.isEmpty()) {
-            return;
-        }
-        Stream.concat(names().stream(), residents.keySet().stream().map(this::residentOf))
-                // Any node may be down, and a singleton that stays would write for ever.
-                .filter(name -> nodes.stream().noneMatch(node -> remove(node, name)))
-                .forEach(name -> System.err.println(
-                        "No node confirmed the removal of a singleton. Remove it with: parley process rm " + name));
-    }
-
-    private static boolean remove(NodeClient node, String name) {
-        Reply reply = node.send("DELETE", "/v1/processes/" + name);
-        return reply.success() || reply.status() == 404;
+        Heartbeats.removeAll(
+                nodes,
+                Stream.concat(names().stream(), residents.keySet().stream().map(this::residentOf)));
     }
 }

@@ -87,6 +87,7 @@ public final class Workloads {
         add("resumed-readers", ResumedReadersWorkload.GUARANTEE, ResumedReadersWorkload::new);
         add("presence", PresenceWorkload.GUARANTEE, PresenceWorkload::new);
         add("probes", ProbeWorkload.GUARANTEE, ProbeWorkload::new);
+        add("one-holder", OneHolderWorkload.GUARANTEE, OneHolderWorkload::new);
     }
 
     private Workloads() {}

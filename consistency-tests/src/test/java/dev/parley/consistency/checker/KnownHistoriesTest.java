@@ -66,7 +66,7 @@ class KnownHistoriesTest {
         Set<String> rejected = models(cases, false);
         for (String model : Checkers.all().keySet()) {
             // These have tests of their own: the published histories, and a test class for each of the others.
-            if (!Set.of("cas-register", "backup", "real-clients", "workers", "bystanders")
+            if (!Set.of("cas-register", "backup", "real-clients", "workers", "bystanders", "one-holder")
                     .contains(model)) {
                 assertTrue(accepted.contains(model), () -> "no case is valid for " + model);
                 assertTrue(rejected.contains(model), () -> "no case is a violation for " + model);

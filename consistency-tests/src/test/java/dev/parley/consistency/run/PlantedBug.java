@@ -102,6 +102,19 @@ record PlantedBug(String name, String workload, String kind, Lie lie) {
                             sent.target += sent.body.contains("second") ? "-beside" : "";
                         })),
                 bug(
+                        "semaphores have names of their own",
+                        "one-holder",
+                        Rule.TWO_KINDS,
+                        target("(POST|DELETE) /v1/semaphores/.*", "-name-", "-other-")),
+                bug("processes have names of their own", "one-holder", Rule.TWO_KINDS, request(".*", sent -> {
+                    if (sent.target.matches("/v1/(processes|singletons).*")) {
+                        sent.target = sent.target.replace("-name-", "-other-");
+                        sent.body = sent.body.replace("-name-", "-other-");
+                    }
+                    sent.headers.computeIfPresent(
+                            "parley-fence", (name, fence) -> fence.replaceFirst("^(process/.*)-name-", "$1-other-"));
+                })),
+                bug(
                         "the first leader is shown again",
                         "election",
                         Rule.FORMER_LEADER,

@@ -60,6 +60,8 @@ class PlantedBugTest {
             60,
             "semaphore",
             90,
+            "one-holder",
+            60,
             "config",
             150,
             "resumed-readers",
@@ -134,7 +136,17 @@ class PlantedBugTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"lease", "lock", "election", "semaphore", "config", "resumed-readers", "presence", "probes"})
+            strings = {
+                "lease",
+                "lock",
+                "election",
+                "semaphore",
+                "one-holder",
+                "config",
+                "resumed-readers",
+                "presence",
+                "probes"
+            })
     void anHonestNodeIsValid(String workload) throws Exception {
         RunOutcome outcome = execute(workload, Lie.NONE, 2, 3 * OPERATIONS.get(workload), 11);
         Verdict verdict = outcome.verdict();
