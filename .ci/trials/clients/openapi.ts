@@ -20,11 +20,11 @@ async function main() {
   const node = new Configuration({ basePath: process.argv[2] });
   const keys = new KeysApi(node), locks = new LocksApi(node), configuration = new ConfigurationApi(node);
 
-  const stored = await keys.putKey({ key: 'made/color', body: new Blob(['blue']), ttl: '1h' });
+  const stored = await keys.putKey({ key: 'made/color', contentType: 'text/plain', body: new Blob(['blue']), ttl: '1h' });
   show('put', stored.key, stored.version, stored.created);
   const read = await keys.getKeyRaw({ key: 'made/color' });
   show('get', await (await read.value()).text(), read.raw.headers.get('ETag') === `"${stored.revision}"`);
-  show('again', await refusal(keys.putKey({ key: 'made/color', body: new Blob(['red']), ifNoneMatch: '*' })));
+  show('again', await refusal(keys.putKey({ key: 'made/color', contentType: 'text/plain', body: new Blob(['red']), ifNoneMatch: '*' })));
 
   // Without a basePath, the client calls the node that served the description.
   const changes = await new KeysApi().watchKeys({ key: 'made/color', from: stored.revision, wait: '10s' });
@@ -40,19 +40,22 @@ async function main() {
   show('transaction', done.succeeded, done.results[2].get?.item?.value);
 
   const page = await keys.listKeys({ prefix: 'made/', delimiter: '/' });
-  const items = 'items' in page ? page.items : [];
-  show('list', ...items.map((item) => ('key' in item ? `${item.key}=${item.value}` : item.prefix)));
+  show('list', ...page.items.map((item) => (item.key ? `${item.key}=${item.value}` : item.prefix)));
   const count = await keys.listKeys({ prefix: 'made/', countOnly: true });
-  show('count', 'count' in count && count.count);
+  show('count', count.count);
 
   const lock = await locks.acquireLock({ name: 'made', lockWish: { owner: 'me', ttl: '30s' } });
   show('lock', lock.owner, await refusal(locks.acquireLock({ name: 'made', lockWish: { owner: 'another', ttl: '30s' } })));
-  await keys.putKey({ key: 'made/color', body: new Blob(['black']), parleyFence: `made:${lock.token}` });
+  await keys.putKey({ key: 'made/color', contentType: 'text/plain', body: new Blob(['black']), parleyFence: `made:${lock.token}` });
   await locks.releaseLock({ name: 'made', token: `${lock.token}` });
   show('released', await refusal(keys.deleteKey({ key: 'made/color', parleyFence: `made:${lock.token}` })));
 
   await configuration.putConfig({ path: 'made/pool', body: { size: 20 } });
   show('configuration', (await configuration.getConfig({ path: 'made/pool' })).size, JSON.stringify(await configuration.listConfig({ prefix: 'made/' })));
+  const watched = await configuration.watchConfig({ prefix: 'made/', from: stored.revision, wait: '10s' });
+  show('watch configuration', watched.events[0].type, watched.events[0].path);
+  // @ts-expect-error Without a wait, this call would never return.
+  show('endless', await configuration.watchConfig({ prefix: 'made/' }).catch((error) => error.name));
 }
 
 main().catch((error) => {

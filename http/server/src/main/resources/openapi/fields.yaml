@@ -80,12 +80,13 @@ schemas:
     node: The node that responded
   KeyItem:
     excerpt: The part of the value that matched the parameter contains
-  KeyFolder:
-    prefix: The prefix that a group of keys shares, up to and including the delimiter
-  KeyPage:
+  KeyOrFolder:
+    key: The key; a group of keys has only the field prefix
+    excerpt: The part of the value that matched the parameter contains
+    prefix: With a delimiter, the prefix that a group of keys shares, up to and including the delimiter
+  KeyList:
     items: The keys and, with a delimiter, the groups of keys
-  KeyCount:
-    count: The number of keys in the range
+    count: With count_only, the number of keys in the range
   Written:
     revision: The revision of the write
     created: True if the key did not exist before
@@ -192,6 +193,8 @@ schemas:
   Candidacy:
     ttl: Creates a lease with this time to live; specify either ttl or lease
     lease: The id of an existing lease; specify either ttl or lease
+    value: The value that the leader publishes, up to 4,096 bytes
+  LeaderValue:
     value: The value that the leader publishes, up to 4,096 bytes
   StillQueued:
     lease: The lease that holds the place in the queue; renew it, and repeat the request with it

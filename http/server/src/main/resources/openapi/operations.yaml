@@ -6,6 +6,8 @@
 #     needs:             permissions that the handler or the command checks, beyond those that the route declares
 #     ask:               an example of the target, if it is not the path itself
 #     query: [names]     parameters, or the names of lists of them, from schemas.yaml
+#     required: [names]  of parameters without which a generated client goes wrong, although the node does not insist on them
+#     types:             of parameters that have another type here than in schemas.yaml: {state: review state}
 #     body:              a schema; of another media type than JSON: {"text/plain": text}
 #     example:           of the body
 #     headers: [names]   of the request, which the route does not imply
@@ -17,7 +19,7 @@
 
 keys:
   PUT /v1/kv/<key>:
-    {id: putKey, does: Store a value, ask: "/v1/kv/greeting?ttl=1h", query: [lease, ttl, timeout], answer headers: [Parley-Lease], body: {application/octet-stream: bytes, "*/*": bytes}, example: hello, 200: Written, 201: Written}
+    {id: putKey, does: Store a value, ask: "/v1/kv/greeting?ttl=1h&content_type=text/plain", query: [content_type, lease, ttl, timeout], required: [content_type], answer headers: [Parley-Lease], body: {application/octet-stream: bytes, "*/*": bytes}, example: hello, 200: Written, 201: Written}
   GET /v1/kv/<key>:
     {id: getKey, does: Read a value, ask: /v1/kv/greeting, query: [read, revision], headers: [Prefer], answer headers: [Parley-Create-Revision, Parley-Version, Parley-Lease, Preference-Applied], 200: {"*/*": bytes}}
   GET /v1/kv:
@@ -37,7 +39,7 @@ keys:
   GET /v1/export:
     {id: exportKeys, does: Export a range in the format of a bulk load, ask: "/v1/export?prefix=gr", query: [range, base64, include_leased, revision, read], answer headers: [Parley-Left-Out], 200: {application/x-ndjson: text}}
   GET /v1/watch:
-    {id: watchKeys, does: Watch a range, ask: "/v1/watch?prefix=gr&from=1", query: [key, range, from, initial, prev, keys_only, filter, base64, wait, read], answer headers: [Parley-Log], 200: KeyChanges}
+    {id: watchKeys, does: Watch a range, ask: "/v1/watch?prefix=gr&from=1", query: [key, range, from, initial, prev, keys_only, filter, base64, wait, read], required: [wait], answer headers: [Parley-Log], 200: KeyChanges}
   GET /v1/watch/ws:
     {id: openWatches, does: Watch many ranges over a WebSocket, needs: "Each watch needs `read key` on its range, or `read ledger` on its ledger.", 101: none}
   GET /v1/watches:
@@ -103,7 +105,7 @@ elections:
   GET /v1/elections/<name>/watch:
     {id: watchElection, does: Stream leader changes, ask: /v1/elections/scheduler/watch, query: [read]}
   PUT /v1/elections/<name>/holders/<token>/value:
-    {id: setLeaderValue, does: Change the value that the leader publishes, ask: /v1/elections/scheduler/holders/1/value, query: [timeout], body: {application/octet-stream: bytes, "*/*": bytes}, example: "http://b:8080", 200: Elected}
+    {id: setLeaderValue, does: Change the value that the leader publishes, ask: /v1/elections/scheduler/holders/1/value, query: [timeout], body: {application/json: LeaderValue, "*/*": bytes}, example: {value: "http://b:8080"}, 200: Elected}
   DELETE /v1/elections/<name>/holders/<token>:
     {id: resign, does: Resign as the leader, ask: /v1/elections/scheduler/holders/1, query: [timeout], 204: none}
 
@@ -117,7 +119,7 @@ configuration:
   GET /v1/config-apps:
     {id: listApplications, does: List the applications and their profiles, query: [read], 200: ApplicationList}
   GET /v1/config-apps/<application>:
-    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], headers: [Parley-Client, Parley-Session, Parley-Verdict, Parley-Running, Parley-Reason, Parley-Ending, Parley-Parent, Parley-Restart, Parley-Overrides, Parley-Uses, Parley-Snapshot, If-None-Match, Prefer], answer headers: [ETag, Parley-Stable, Parley-Missing, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
+    {id: getApplicationConfig, does: Read the merged layers of an application, needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: "/v1/config-apps/orders?profiles=prod", query: [profiles, as, secrets, client, revision, read], types: {as: application form}, headers: [Parley-Client, Parley-Session, Parley-Verdict, Parley-Running, Parley-Reason, Parley-Ending, Parley-Parent, Parley-Restart, Parley-Overrides, Parley-Uses, Parley-Snapshot, If-None-Match, Prefer], answer headers: [ETag, Parley-Stable, Parley-Missing, Parley-Rollouts, Preference-Applied], 200: {application/json: ConfigValues, application/yaml: text, text/plain: text}, 304: none}
   GET /spring/<file>:
     {id: getSpringFile, does: "Read an application's merged layers as one YAML, properties or JSON file", needs: "Each layer with entries needs `read config`, and decrypting its secrets needs `read secret`.", ask: /spring/orders-prod.yml, headers: [Parley-Client, X-Config-Token, If-None-Match, Prefer], answer headers: [ETag, Preference-Applied, Parley-Consistency, Age], 200: {application/json: ConfigValues, text/plain: text}, 304: none}
   GET /spring/<application>/<profiles>:
@@ -143,7 +145,7 @@ configuration:
   GET /v1/config-diff:
     {id: compareConfig, does: Compare two revisions, ask: "/v1/config-diff?prefix=db/&from=0", query: [prefix, from, to, readable, read], answer headers: [Parley-Filtered], 200: ConfigDifferences}
   GET /v1/config-watch:
-    {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, readable, client, read], headers: [Parley-Client], answer headers: [Parley-Filtered, Parley-Log], 200: ConfigChanges}
+    {id: watchConfig, does: Watch the configuration, ask: "/v1/config-watch?prefix=db/&from=1", query: [path, prefix, from, initial, prev, keys_only, filter, base64, wait, readable, client, read], required: [wait], headers: [Parley-Client], answer headers: [Parley-Filtered, Parley-Log], 200: ConfigChanges}
   PUT /v1/config-schemas/<prefix>:
     {id: putConfigSchema, does: Attach a JSON Schema, needs: "The user needs `manage config` on the prefix, or `write schema` and `read config`.", ask: /v1/config-schemas/db/port, query: [force, timeout, allow, emergency], headers: [Parley-Source], body: json, example: {type: integer}, 200: AtRevision, 201: AtRevision}
   GET /v1/config-schemas/<prefix>:
@@ -173,7 +175,7 @@ configuration:
   POST /v1/config-trials:
     {id: reportTrial, does: Report an instance's health during a roll-out, needs: "The report needs `read config` on a path of the roll-out.", query: [timeout], headers: [Parley-Client, Parley-Ending], body: TrialReport, example: {rollout: 1, client: "web-1,zone=a", session: 5f0c2a, status: healthy}, 200: TrialState}
   GET /v1/config-rollouts/<id>:
-    {id: getRollout, does: Show a roll-out, ask: /v1/config-rollouts/1, query: [status, limit, read], 200: Rollout}
+    {id: getRollout, does: Show a roll-out, ask: /v1/config-rollouts/1, query: [status, limit, read], types: {status: rollout report status}, 200: Rollout}
   GET /v1/config-rollouts:
     {id: listRollouts, does: List the roll-outs, query: [read], 200: RolloutList}
   POST /v1/config-rollouts/<id>:pause:
@@ -195,7 +197,7 @@ protections and reviews:
   POST /v1/config-reviews:
     {id: openReview, does: Submit a change for review, needs: "The change needs `write config` on every path, and `write schema` or `manage config` for every schema.", query: [quorum, timeout, allow, unseal], headers: [Parley-Source], body: ReviewRequest, example: {changes: [{path: orders/prod/pool, value: 50}]}, 201: Review}
   GET /v1/config-reviews:
-    {id: listReviews, does: List the reviews, query: [state, approvable, read], 200: ReviewList}
+    {id: listReviews, does: List the reviews, query: [state, approvable, read], types: {state: review state}, 200: ReviewList}
   GET /v1/config-reviews/<id>:
     {id: getReview, does: Show a review, ask: /v1/config-reviews/1, query: [read], 200: Review}
   POST /v1/config-reviews/<id>:approve:
@@ -255,7 +257,7 @@ ledgers:
   GET /v1/ledgers/<context>/root:
     {id: getLedgerRoot, does: Show the root hash of a ledger, ask: /v1/ledgers/orders/root, query: [read], 200: LedgerRoot}
   GET /v1/ledgers/<context>/watch:
-    {id: watchLedger, does: Watch a ledger, ask: "/v1/ledgers/orders/watch?from=1", query: [key, from, base64, wait, read], answer headers: [Parley-Log], 200: LedgerChanges}
+    {id: watchLedger, does: Watch a ledger, ask: "/v1/ledgers/orders/watch?from=1", query: [key, from, base64, wait, read], required: [wait], answer headers: [Parley-Log], 200: LedgerChanges}
   GET /v1/ledgers:
     {id: listLedgers, does: List the ledgers, query: [page, read], 200: LedgerPage}
   GET /v1/ledgers/<context>/snapshot:

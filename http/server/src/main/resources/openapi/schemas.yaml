@@ -16,6 +16,34 @@ types:
   bytes: {type: string, format: binary}
   duration: {type: string, pattern: "^[0-9]+(ms|s|m|h|d)$"}
   time: {type: string, format: date-time}
+  # Closed sets. A response may have one only if no later version will extend it. ClosedValuesTest compares them with the code.
+  access mode: {type: string, enum: ["off", observe, enforce]}
+  acks: {type: string, enum: [local, one-peer, majority]}
+  applied by: {type: string, enum: [none, majority, all]}
+  application form: {type: string, enum: [flat, tree, yaml, properties, env, layers, explain]}
+  batch failure: {type: string, enum: [continue, rollback]}
+  change type: {type: string, enum: [put, delete]}
+  comparison operator: {type: string, enum: ["=", "!=", "<", ">"]}
+  comparison target: {type: string, enum: [value, version, create_revision, mod_revision]}
+  config form: {type: string, enum: [flat, tree, yaml, properties, env]}
+  consistency: {type: string, enum: [linearizable, stale]}
+  event category: {type: string, enum: [cluster, leadership, processes, integrity, system, hooks, queue]}
+  event stream: {type: string, enum: [text/event-stream]}
+  file syntax: {type: string, enum: [typed, properties, env]}
+  group scope: {type: string, enum: [all, local]}
+  holding kind: {type: string, enum: [leases, tokens, processes, hooks, group-members]}
+  hook format: {type: string, enum: [json, slack, mattermost, teams, google-chat, discord]}
+  lock mode: {type: string, enum: [exclusive, shared]}
+  outcome: {type: string, enum: [not-applied, unknown]}
+  process state: {type: string, enum: [pending, starting, running, stopping, stopped, failed, orphaned]}
+  report status: {type: string, enum: [applied, rejected]}
+  restart policy: {type: string, enum: [permanent, transient, temporary]}
+  review state: {type: string, enum: [open, outdated, submitted, applied, rejected]}
+  rollout report status: {type: string, enum: [applied, rejected, silent, left, vanished]}
+  secret form: {type: string, enum: [sealed, open]}
+  singleton wait: {type: string, enum: [running, registered, none]}
+  trial status: {type: string, enum: [trying, healthy, rejected, left]}
+  vote: {type: string, enum: [ack, nack]}
 
 lists:
   read: [consistency, min_revision, timeout]
@@ -25,21 +53,22 @@ lists:
   audit: [user, text, refused, fold, until, before, limit]
 
 parameters:
-  acks: [text, "How many nodes must have the message on disk: local, one-peer (default) or majority"]
+  acks: [acks, "How many nodes must have the message on disk: local, one-peer (default) or majority"]
   after: [text, "Continue after this point: the field next of the previous page, or a position"]
   all: [boolean, "For members, include those that are down; for chat rooms, include empty ones; for a delete or a restore, confirm that it covers all keys"]
   allow: [text, "The kinds of doubtful change to accept, separated by commas, as the refusal's field `allow` names them"]
-  applied: [text, "How many members must have applied the change: none (default), majority or all"]
-  as: [text, "The format of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
+  applied: [applied by, "How many members must have applied the change: none (default), majority or all"]
+  as: [config form, "The format of the response: flat (default), tree, yaml, properties or env; for an application also layers or explain"]
   base64: [boolean, "Encode all values in Base64"]
   before: [text, "Continue before this point: the field next of the previous page, or a message id"]
   by: [text, "The member that replaces the voter"]
-  category: [text, "Return only events of this category"]
+  category: [event category, "Return only events of this category"]
   client: [text, "The name of a client; in a read of the configuration, optionally followed by its labels"]
   comment: [text, "The reason for the change, which is recorded in the history"]
-  consistency: [text, "linearizable (default), or stale to read this node's copy, which may lag"]
+  consistency: [consistency, "linearizable (default), or stale to read this node's copy, which may lag"]
   contains: [text, "Return only keys whose name or value contains this text"]
-  count_only: [boolean, "Return only the number of keys"]
+  content_type: [text, "The media type to store with the value, such as text/plain. If the body is sent as application/json, it must be a JSON string, and the text of that string is stored"]
+  count_only: [boolean, "Return the number of keys, and no items"]
   deleted: [boolean, "Select only what deleted users of this name have left"]
   delimiter: [text, "Group the keys that share a prefix up to this delimiter into one item"]
   end: [text, "The end of the range, exclusive"]
@@ -47,7 +76,7 @@ parameters:
   effect: [boolean, "In a dry run, list the applications and profiles whose values would change"]
   except: [text, The id of a token to keep]
   fail_if_exists: [boolean, "Refuse the request if the ledger exists"]
-  filter: [text, "Deliver only put or only delete events"]
+  filter: [change type, "Deliver only put or only delete events"]
   fold: [boolean, "Return one entry for the identical reads that a user made within a minute, with their number in repeats"]
   follow: [boolean, "If false, send only the recent lines, followed by an end event"]
   force: [boolean, "Attach the schema even if existing values violate it"]
@@ -56,7 +85,7 @@ parameters:
   initial: [boolean, "Send the current state first"]
   key: [text, "Select only this key"]
   keys_only: [boolean, "Omit the values"]
-  kind: [text, "What to end: leases, tokens, processes, hooks or group-members"]
+  kind: [holding kind, "What to end: leases, tokens, processes, hooks or group-members"]
   lease: [text, "Attach the key to this lease"]
   limit: [integer, "The maximum number of items on a page, 1 to 1,000"]
   lines: [integer, "How many recent lines to send first"]
@@ -81,11 +110,11 @@ parameters:
   revision: [integer, "Read the state as of this revision"]
   room: [text, The room to enter]
   schedule: [text, "A cron expression, such as 0 2 * * * or @daily"]
-  scope: [text, "all (default), or local for the members that joined through this node"]
-  secrets: [text, "sealed (default), or open to get secrets as plain text"]
+  scope: [group scope, "all (default), or local for the members that joined through this node"]
+  secrets: [secret form, "sealed (default), or open to get secrets as plain text"]
   start: [text, "The start of the range, inclusive"]
-  state: [text, "Return only items in this state"]
-  status: [text, "Return only reports with this status"]
+  state: [process state, "Return only items in this state"]
+  status: [report status, "Return only reports with this status"]
   tag: [text, "Return only processes with this tag"]
   text: [text, "Return only entries whose sentence, method, route, objects, address or request id contain this text, ignoring case"]
   timeout: [duration, "How long the request may wait, up to 60s (default 5s)"]
@@ -101,6 +130,7 @@ parameters:
   zone: [text, "The time zone of the schedule, such as Europe/Berlin (default UTC)"]
 
 headers:
+  Accept: The response is a stream of server-sent events, which the client must read as they arrive
   If-Match: Proceed only if the object was last changed at this revision, such as "7"
   If-None-Match: With *, write only if the object does not exist; with a revision, read only if the object has changed
   Idempotency-Key: Apply the write only once, however often it is sent; not supported for access tokens
@@ -150,22 +180,19 @@ answer headers:
 
 schemas:
   NumberOrText: integer or text
-  Problem: {type: text, title: text, status: integer, detail: text, (outcome): text, (field): text, (allow): text, (meant): text, request_id: text, node: text, "*": json}
+  Problem: {type: text, title: text, status: integer, detail: text, (outcome): outcome, (field): text, (allow): text, (meant): text, request_id: text, node: text, "*": json}
 
   KeyItem: {key: text, (key_base64): text, (value): text, (value_base64): text, content_type: text, create_revision: integer, mod_revision: integer, version: integer, (lease): text, (excerpt): text}
-  KeyFolder: {prefix: text}
-  KeyOrFolder: KeyItem or KeyFolder
-  KeyPage: {items: [KeyOrFolder], revision: integer, more: boolean, next: text or null}
-  KeyCount: {revision: integer, count: integer}
-  KeyList: KeyPage or KeyCount
+  KeyOrFolder: {(key): text, (key_base64): text, (value): text, (value_base64): text, (content_type): text, (create_revision): integer, (mod_revision): integer, (version): integer, (lease): text, (excerpt): text, (prefix): text}
+  KeyList: {items: [KeyOrFolder], revision: integer, more: boolean, next: text or null, (count): integer}
   Written: {key: text, (key_base64): text, revision: integer, version: integer, created: boolean, (lease): text}
   History: {key: text, revision: integer, items: [KeyVersion], more: boolean, next: integer or null}
-  KeyVersion: {revision: integer, type: text, (value): text, (value_base64): text, (content_type): text, (create_revision): integer, (mod_revision): integer, (version): integer, (lease): text, at: time, node: text, (author): text}
+  KeyVersion: {revision: integer, type: change type, (value): text, (value_base64): text, (content_type): text, (create_revision): integer, (mod_revision): integer, (version): integer, (lease): text, at: time, node: text, (author): text}
   KeyChanges: {revision: integer, events: [KeyChange], next: integer}
-  KeyChange: {type: text, key: text, (key_base64): text, (value): text, (value_base64): text, (content_type): text, (create_revision): integer, (mod_revision): integer, (version): integer, (lease): text, (prev): json}
+  KeyChange: {type: change type, key: text, (key_base64): text, (value): text, (value_base64): text, (content_type): text, (create_revision): integer, (mod_revision): integer, (version): integer, (lease): text, (prev): json}
   Watch: {id: text, kind: text, range: json, delivered_revision: integer, lag_revisions: integer, since: time}
   Transaction: {(compare): [Comparison], (success): [Operation], (failure): [Operation]}
-  Comparison: {(key): text, (key_base64): text, target: text, op: text, (value): text, (value_base64): text, (version): integer, (create_revision): integer, (mod_revision): integer}
+  Comparison: {(key): text, (key_base64): text, target: comparison target, op: comparison operator, (value): text, (value_base64): text, (version): integer, (create_revision): integer, (mod_revision): integer}
   Operation: {(put): Put, (get): KeyName, (delete): KeyRange, (range): KeyRange}
   Put: {(key): text, (key_base64): text, (value): text, (value_base64): text, (content_type): text, (lease): text}
   KeyName: {(key): text, (key_base64): text}
@@ -185,16 +212,17 @@ schemas:
   LeaseWish: {ttl: duration}
   LeasePage: {items: [Lease], revision: integer, more: boolean, next: text or null, (filtered): boolean}
 
-  LockWish: {owner: text, (ttl): duration, (lease): text, (wait): duration, (mode): text}
+  LockWish: {owner: text, (ttl): duration, (lease): text, (wait): duration, (mode): lock mode}
   SemaphoreWish: {owner: text, (ttl): duration, (lease): text, (wait): duration, (permits): integer, limit: integer}
   Candidacy: {candidate: text, (ttl): duration, (lease): text, (wait): duration, (value): text, (value_base64): text}
+  LeaderValue: {value: text}
   StillQueued: {lease: text}
-  Lock: {name: text, owner: text, token: integer, lease: text, mode: text, (also_held_as): text}
+  Lock: {name: text, owner: text, token: integer, lease: text, mode: lock mode, (also_held_as): text}
   Permits: {name: text, owner: text, token: integer, lease: text, permits: integer, limit: integer, (also_held_as): text}
   Elected: {name: text, candidate: text, token: integer, lease: text, (value): text, (value_base64): text}
   Holders: {name: text, (limit): integer, holders: [Holder], waiting: [Waiter]}
-  Holder: {owner: text, token: integer, lease: text, (mode): text, (permits): integer, (since): time}
-  Waiter: {owner: text, (mode): text, (permits): integer}
+  Holder: {owner: text, token: integer, lease: text, (mode): lock mode, (permits): integer, (since): time}
+  Waiter: {owner: text, (mode): lock mode, (permits): integer}
   LockPage: {revision: integer, items: [Holders], more: boolean, next: text or null, (filtered): boolean}
   GuardStored: {name: text, id: text, prefix: text, revision: integer}
   Candidate: {candidate: text}
@@ -215,14 +243,14 @@ schemas:
   ValueChange: {name: text, (from): json, (to): json, (from_omitted): boolean, (to_omitted): boolean}
   Applied: {after_ms: integer}
   ConfigChanged: {(path): text, (targets): TargetList, (effect): ChangeEffect, (obstacles): [ChangeObstacle], (overridden): [ChangeObstacle], (suggested_stages): [Stage], (paths): [text], (secrets): [text], (value): json, (revision): integer, (proposal): text, (votes): Votes, (applied): {"*": Applied}, (pending): [text], (rollouts): [RolloutInRange], (checked): WarningCheck, (warnings): [ChangeWarning]}
-  Vote: {vote: text, (reason): text}
+  Vote: {vote: vote, (reason): text}
   Votes: {"*": Vote}
   Proposal: {id: text, state: text, (revision): integer, (reason): text, paths: [text], node: text, at: time, (author): text, (comment): text, required: integer, voters: [text], votes: Votes}
   ConfigHistory: {revision: integer, items: [ConfigVersion], more: boolean, next: integer or null, (complete_since): integer}
   ConfigVersion: {revision: integer, path: text, type: text, (value): json, (previous): json, (reverted): json, (old_values_omitted): boolean, (version): integer, (node): text, (proposal): text, (comment): text, (rollout): text, (state): text, (stage): integer, (reason): text, at: time, (author): text, (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (restores): integer, (untried_accepted_by): [text]}
   ConfigChanges: {revision: integer, events: [ConfigEvent], next: integer}
-  ConfigEvent: {type: text, path: text, (value): json, (create_revision): integer, (mod_revision): integer, (version): integer, (prev): json}
-  Report: {client: text, (path): text, (prefix): text, revision: integer, status: text, (reason): text, (node): text, (at): time}
+  ConfigEvent: {type: change type, path: text, (value): json, (create_revision): integer, (mod_revision): integer, (version): integer, (prev): json}
+  Report: {client: text, (path): text, (prefix): text, revision: integer, status: report status, (reason): text, (node): text, (at): time}
   RolloutPlan: {changes: [ConfigChange], (stages): [Stage], (untried): [text], (stop_when): StopWhen, (healthy): text, (comment): text, (unchanged): UnchangedSince, (restores): integer, (source): text}
   Target: {name: text, (application): text, (profiles): text, instances: integer, protected: boolean, state: text, (covered_by): text, (accepted_by): text, (canaries): integer, (rejected): integer}
   TargetList: {items: [Target], untried: integer, omitted: integer}
@@ -243,7 +271,7 @@ schemas:
   InstanceCountList: {revision: integer, items: [InstanceCount], unreachable: [text], truncated: boolean, (filtered): boolean}
   InstancePage: {items: [ConfigInstance], unreachable: [text], revision: integer, more: boolean, next: text or null}
   TrialList: {rollouts: [integer]}
-  TrialReport: {rollout: NumberOrText, (client): text, session: text, status: text, (reason): text}
+  TrialReport: {rollout: NumberOrText, (client): text, session: text, status: trial status, (reason): text}
   TrialState: {state: text, rejected: boolean, reason: text, interval_ms: integer}
   Rollout: {id: text, state: text, (reason): text, (cause): text, (targets): TargetList, paths: [text], stage: integer, (stage_left): duration, stages: [Stage], stop_when: StopWhen, (healthy): text, (health): RolloutHealth, clients: RolloutClients, node: text, (author): text, (comment): text, started_at: time, changed_at: time, revision: integer, (changes): [RolloutChange], (warnings): [ChangeWarning], (reports): [json], (review): text, (approved_by): [text], (emergency): text, (emergency_by): text, (untried_accepted_by): [text]}
   ConfigValues: {"*": json}
@@ -266,7 +294,7 @@ schemas:
   ValueToAssign: {layer: text, name: text, (value): json, (delete): boolean, (path): text}
   FilesToApply: {layers: [LayerToApply], (compare_only): boolean}
   LayerToApply: {prefix: text, files: [ParsedFile], (prune): boolean, (objects): [text], (verbatim): boolean, (order): [text], (reorder): boolean}
-  ParsedFile: {name: text, (syntax): text, values: {"*": json}}
+  ParsedFile: {name: text, (syntax): file syntax, values: {"*": json}}
   ComparedLayer: {prefix: text, values: [ComparedValue], stores: {"*": json}, deletes: [text], reordered: [ReorderedMap], unordered: [text]}
   ReorderedMap: {name: text, from: [text], to: [text]}
   ComparedValue: {type: text, path: text, (from): json, (to): json, (file): text}
@@ -301,14 +329,14 @@ schemas:
 
   RestartIntensity: {(restarts): integer, (within): duration, (on_limit): text}
   Placement: {(strategy): text, (labels): [text]}
-  Specification: {kind: text, (arguments): json, (restart): text, (restart_intensity): RestartIntensity, (redundancy): NumberOrText, (placement): Placement, (hand_over): boolean, (start_timeout): duration, (stop_timeout): duration, (tags): [text], (metadata): {"*": text}}
-  NamedSpecification: {name: text, kind: text, (wait_for): text, "*": json}
+  Specification: {kind: text, (arguments): json, (restart): restart policy, (restart_intensity): RestartIntensity, (redundancy): NumberOrText, (placement): Placement, (hand_over): boolean, (start_timeout): duration, (stop_timeout): duration, (tags): [text], (metadata): {"*": text}}
+  NamedSpecification: {name: text, kind: text, (wait_for): singleton wait, "*": json}
   Process: {name: text, kind: text, state: text, node: text or null, token: integer or null, revision: integer, restarts: integer, started_at: time or null, last_failure: text or null, (instances): [Instance], (warning): text, (reason): text, (failures): integer, (unconfirmed_workers): [UnconfirmedWorker], (run_requested): boolean, (last_run): LastRun, (next_run): time or null, (runs): [Run], specification: Specification}
   Instance: {node: text or null, token: integer, state: text, restarts: integer, started_at: time or null, last_failure: text or null}
   Run: {at: time, state: text, node: text, attempt: integer, missed: integer, (manual): boolean, result: text or null}
   UnconfirmedWorker: {token: integer, node: text, reason: text}
   LastRun: {at: time, succeeded: boolean, result: text, consecutive_failures: integer}
-  ProcessBatch: {items: [NamedSpecification], (on_failure): text}
+  ProcessBatch: {items: [NamedSpecification], (on_failure): batch failure}
   BatchResult: {name: text, status: integer, (problem): Problem}
   BatchResults: {results: [BatchResult]}
   LibraryJob: {name: text, health: text, instance: text, (last_due_at): time, (next_due_at): time, (warning): text}
@@ -382,7 +410,7 @@ schemas:
   ClusterLeader: {leader: text, epoch: text, since: time}
   EventPage: {events: [Event], next: text or null}
   Queue: {level: integer, depth: integer, reset_at: time or null}
-  HookWish: {event: text, url: text, (priority): integer, (prefix): text, (profiles): [text], (format): text, (console_url): text}
+  HookWish: {event: text, url: text, (priority): integer, (prefix): text, (profiles): [text], (format): hook format, (console_url): text}
   HookList: {hooks: [Hook], revision: integer}
   Draining: {state: text}
   RevisionProof: {revision: integer, of: integer, leaf: text, content: text, index: integer, count: integer, path: [text], root: text}
@@ -426,4 +454,4 @@ schemas:
   AuditEntry: {"n": integer, time: time, node: text, (user): text, (address): text, (method): text, (route): text, (objects): [text], (more): boolean, (more_objects): [text], (omitted_within): [text], (possible_match): boolean, (status): integer, (revision): integer, (request_id): text, (comment): text, (outcome): text, (sentence): text, (repeats): integer, (event): text, (dropped): integer, crc: text}
   AuditPage: {entries: [AuditEntry], damaged: integer, more: boolean, next: text or null}
   Access: {mode: text, user: text, (roles): [text], (permissions): [text]}
-  AccessMode: {mode: text, (force): boolean}
+  AccessMode: {mode: access mode, (force): boolean}

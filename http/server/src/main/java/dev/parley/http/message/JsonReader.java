@@ -88,7 +88,7 @@ public final class JsonReader {
     }
 
     /** The same value may have more bytes in UTF-8 than it had in the body. */
-    private static Bytes limited(Bytes json, int bytesMax) {
+    public static Bytes limited(Bytes json, int bytesMax) {
         if (json.size() > bytesMax) {
             throw Problem.of(ProblemType.BODY_TOO_LARGE, "The value must be at most " + bytesMax + " bytes as UTF-8.");
         }

@@ -120,6 +120,7 @@ final class FuzzRequests {
             "reverse",
             "keys_only",
             "count_only",
+            "content_type",
             "base64",
             "consistency",
             "min_revision",

@@ -146,6 +146,14 @@ public final class KeyListResource implements Resource {
     private static Answer count(OpenRead read, KeyRange range) {
         JsonWriter json = new JsonWriter(64);
         json.object().name("revision").number(read.revision());
+        // A count has the fields of a page, so that a generated client has one type for both.
+        json.name("items")
+                .array()
+                .endArray()
+                .name("more")
+                .bool(false)
+                .name("next")
+                .nothing();
         json.name("count").number(read.count(range)).end();
         return read.mark(Answer.json(200, json));
     }

@@ -11,6 +11,7 @@ import dev.parley.http.api.route.RouteRights;
 import dev.parley.http.audit.AuditClass;
 import dev.parley.http.message.Answer;
 import dev.parley.http.message.Conditions;
+import dev.parley.http.message.JsonReader;
 import dev.parley.http.message.LeaseIds;
 import dev.parley.http.message.Params;
 import dev.parley.http.message.PathKeys;
@@ -34,13 +35,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** {@code /v1/kv/<key>}: one key. */
 public final class KeyResource implements Resource {
     static final int CONTENT_TYPE_CHARS_MAX = 256;
     static final String TYPE_WHEN_NONE = "application/octet-stream";
 
-    private static final List<String> PUT_PARAMETERS = List.of("lease", "ttl", "timeout");
+    private static final List<String> PUT_PARAMETERS = List.of("content_type", "lease", "ttl", "timeout");
 
     private final LongPoll longPoll;
 
@@ -99,10 +101,32 @@ public final class KeyResource implements Resource {
         Duration timeout = params.timeout();
         Conditions conditions = Conditions.of(request);
         WriteHeaders headers = WriteHeaders.of(request);
-        String contentType = contentType(request);
-        Bytes value = request.body(Limits.VALUE_BYTES_MAX);
+        Optional<String> namedType = params.text("content_type").map(KeyResource::namedType);
+        String contentType = namedType.orElseGet(() -> contentType(request));
+        Bytes body = request.body(Limits.VALUE_BYTES_MAX);
+        Bytes value = namedType.isPresent() && request.mediaType().equals(Answer.JSON) ? unquoted(body) : body;
         Command.Put put = new Command.Put(key, value, contentType, lease, conditions.forWrite());
-        return headers.writePromptly(request.replica(), put, request, value, timeout);
+        return headers.writePromptly(request.replica(), put, request, body, timeout);
+    }
+
+    private static String namedType(String type) {
+        if (type.isBlank() || !isContentType(type)) {
+            throw Problem.parameter(
+                    "content_type",
+                    "content_type must be 1 to " + CONTENT_TYPE_CHARS_MAX + " printable ASCII characters.");
+        }
+        return type;
+    }
+
+    /** Some generated clients can send a text only as a JSON string. */
+    private static Bytes unquoted(Bytes body) {
+        JsonNode json = JsonReader.read(body);
+        if (!json.isString()) {
+            throw Problem.parameter(
+                    "content_type",
+                    "With content_type, a JSON body must be a string of valid Unicode. To store the body as it is, omit the parameter.");
+        }
+        return JsonReader.limited(Bytes.utf8(json.stringValue()), Limits.VALUE_BYTES_MAX);
     }
 
     private CompletionStage<Supplier<Answer>> delete(ApiRequest request, String rest) {

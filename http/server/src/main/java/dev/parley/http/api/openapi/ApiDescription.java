@@ -127,9 +127,13 @@ final class ApiDescription {
         return parameter(name, "query", typeAndMeaning.get(0), typeAndMeaning.get(1));
     }
 
+    /** Only a stream describes {@code Accept}, and requires it so that no caller of a generated client waits for its end by mistake. */
     private ObjectNode header(String name) {
-        return parameter(
-                name, "header", JSON.stringNode("text"), shared.get("headers").get(name));
+        JsonNode meaning = shared.get("headers").get(name);
+        return name.equals("Accept")
+                ? parameter(name, "header", JSON.stringNode("event stream"), meaning)
+                        .put("required", true)
+                : parameter(name, "header", JSON.stringNode("text"), meaning);
     }
 
     private ObjectNode answerHeader(Map.Entry<String, JsonNode> nameAndTypeAndMeaning) {
@@ -195,12 +199,18 @@ final class ApiDescription {
             parameter.put("required", true).put("example", value).set("schema", schemas.of(JSON.stringNode("text")));
         });
         for (String name : queryOf(notes)) {
-            String value = example.query().get(name);
-            if (value == null) {
-                parameters.addObject().put("$ref", "#/components/parameters/" + name);
-            } else {
-                parameters.add(query(name).put("example", value));
+            ObjectNode own = query(name);
+            if (example.query().containsKey(name)) {
+                own.put("example", example.query().get(name));
             }
+            if (notes.path("types").has(name)) {
+                own.set("schema", schemas.of(notes.get("types").get(name)));
+            }
+            if (notes.path("required").valueStream().map(JsonNode::asString).anyMatch(name::equals)) {
+                own.put("required", true);
+            }
+            parameters.add(
+                    own.equals(query(name)) ? JSON.objectNode().put("$ref", "#/components/parameters/" + name) : own);
         }
         DescribedHeaders.ofRequest(route, method, notes)
                 .forEach(name -> parameters.addObject().put("$ref", "#/components/parameters/" + name));

@@ -23,6 +23,9 @@ final class DescribedHeaders {
         }
         if (route.events() && read) {
             names.add("Last-Event-ID");
+            if (!notes.has("200")) {
+                names.add("Accept");
+            }
         }
         notes.path("headers").forEach(name -> names.add(name.asString("")));
         return names;

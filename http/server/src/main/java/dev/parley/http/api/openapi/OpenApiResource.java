@@ -26,7 +26,9 @@ public final class OpenApiResource implements Resource {
         this.hasTls = hasTls;
         document = Suppliers.memoize(() -> {
             List<Route> all = Stream.concat(others.stream(), routes().stream()).toList();
-            return new ApiDescription().document(version, all).toString().getBytes(StandardCharsets.UTF_8);
+            return JsonContent.preferIn(new ApiDescription().document(version, all))
+                    .toString()
+                    .getBytes(StandardCharsets.UTF_8);
         });
     }
 

@@ -143,7 +143,7 @@ public final class ConfigRolloutResource implements Resource {
         String id = ConfigJson.id(agreed.committed().proposal());
         request.trail().describe("start roll-out " + id + " of " + values);
         try (OpenRead read = newest(request, agreed.committed().revision(), params)) {
-            JsonWriter json = changed(request.caller(), read, id, params);
+            JsonWriter json = changed(request.caller(), read, id);
             ChangeJson.warningsIfAny(json, released.warnings());
             Answer answer = Answer.json(201, json.end())
                     .revision(read.revision())
@@ -197,8 +197,7 @@ public final class ConfigRolloutResource implements Resource {
         try (OpenRead read = newest(request, revision, params)) {
             String values = ConfigPhrases.values(find(read, id, found -> true).paths());
             request.trail().describe(wish.name().toLowerCase(Locale.ROOT) + " roll-out " + id + " of " + values);
-            Answer answer =
-                    Answer.json(200, changed(request.caller(), read, id, params).end());
+            Answer answer = Answer.json(200, changed(request.caller(), read, id).end());
             return marked(answer.revision(read.revision()), result);
         }
     }
@@ -219,10 +218,10 @@ public final class ConfigRolloutResource implements Resource {
     // -- reading --------------------------------------------------------------------------------------------------
 
     /** What the caller has begun or steered. Without the right to read the paths, it is told how far it is, and no values. */
-    private static JsonWriter changed(Caller caller, OpenRead read, String id, Params params) {
+    private static JsonWriter changed(Caller caller, OpenRead read, String id) {
         Rollout rollout = find(read, id, found -> true);
         if (RolloutAccess.mayRead(caller::may, rollout)) {
-            return details(caller, read, rollout, params);
+            return details(caller, read, rollout, Optional.empty(), CLIENTS_DEFAULT);
         }
         JsonWriter json = new JsonWriter(1 << 10).object();
         // A repeated request can find the roll-out stopped.
@@ -265,18 +264,19 @@ public final class ConfigRolloutResource implements Resource {
         List<String> known = new ArrayList<>(ReadLevel.NEWEST);
         known.addAll(List.of("status", "limit"));
         Params params = request.params(known);
+        long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) CLIENTS_DEFAULT);
+        Optional<Said> status = params.text("status").map(ConfigRolloutResource::said);
         try (OpenRead read = ReadLevel.of(params).open(request.replica())) {
             return read.mark(Answer.json(
                     200,
-                    details(request.caller(), read, find(request.caller(), read, ctx.pathParam("id")), params)
+                    details(request.caller(), read, find(request.caller(), read, ctx.pathParam("id")), status, limit)
                             .end()));
         }
     }
 
     /** The caller ends the object. */
-    private static JsonWriter details(Caller caller, OpenRead read, Rollout rollout, Params params) {
-        long limit = params.number("limit", 1, Limits.RANGE_ITEMS_MAX).orElse((long) CLIENTS_DEFAULT);
-        Optional<Said> status = params.text("status").map(ConfigRolloutResource::said);
+    private static JsonWriter details(
+            Caller caller, OpenRead read, Rollout rollout, Optional<Said> status, long limit) {
         JsonWriter json = new JsonWriter(1 << 10);
         json.object();
         summary(json, caller, read, rollout);

@@ -100,7 +100,8 @@ class KeyListResourceTest {
     void aCountIsOfTheWholeRange() {
         JsonNode count = list("?prefix=b/&count_only=true&limit=1");
         assertEquals(3, count.get("count").asLong());
-        assertFalse(count.has("items"));
+        assertEquals("[]", count.get("items").toString());
+        assertFalse(count.get("more").asBoolean());
     }
 
     @Test

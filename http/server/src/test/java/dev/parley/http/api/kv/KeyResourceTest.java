@@ -28,6 +28,40 @@ class KeyResourceTest {
     }
 
     @Test
+    void withANamedTypeAJsonStringStandsForItsText() {
+        String json = "Content-Type: application/json";
+        server.send("PUT", "/v1/kv/named?content_type=text/plain", "\"say \\\"hi\\\"\"", json);
+        assertEquals("say \"hi\"", server.get("/v1/kv/named").body());
+        assertEquals(
+                "text/plain", server.get("/v1/kv/named").header("Content-Type").orElseThrow());
+
+        for (String body : List.of("hello", "{}", "7", "\"\\ud800\"", "")) {
+            assertEquals(
+                    400,
+                    server.send("PUT", "/v1/kv/named?content_type=text/plain", body, json)
+                            .status(),
+                    body);
+        }
+        for (String type : List.of("", "%20", "a%0Ab", "a".repeat(257))) {
+            assertEquals(
+                    400, server.put("/v1/kv/named?content_type=" + type, "a").status(), type);
+        }
+        assertEquals("say \"hi\"", server.get("/v1/kv/named").body());
+    }
+
+    @Test
+    void anyOtherBodyKeepsItsQuotes() {
+        server.send("PUT", "/v1/kv/quoted/json", "\"hello\"", "Content-Type: application/json");
+        server.put("/v1/kv/quoted/bytes?content_type=application/json", "\"hello\"");
+
+        for (String key : List.of("/v1/kv/quoted/json", "/v1/kv/quoted/bytes")) {
+            assertEquals("\"hello\"", server.get(key).body());
+            assertEquals(
+                    "application/json", server.get(key).header("Content-Type").orElseThrow());
+        }
+    }
+
+    @Test
     void aNewKeyIsCreatedAndAnOldOneReplaced() {
         HttpReply first = server.put("/v1/kv/new", "hello");
         assertEquals(201, first.status(), first::toString);

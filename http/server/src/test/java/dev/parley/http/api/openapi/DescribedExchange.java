@@ -148,11 +148,16 @@ public final class DescribedExchange {
         return OF_OPERATIONS.matcher(header).matches() && !OF_ALL.contains(header);
     }
 
-    private static JsonNode resolved(JsonNode node) {
+    static JsonNode resolved(JsonNode node) {
         return node.has("$ref") ? DOCUMENT.at(node.get("$ref").asString().substring(1)) : node;
     }
 
     private static boolean allows(JsonNode schema, String text) {
+        if (schema.has("enum")) {
+            // The node takes an empty category for a missing one.
+            return text.isEmpty()
+                    || schema.get("enum").valueStream().map(JsonNode::asString).anyMatch(text::equals);
+        }
         return switch (schema.path("type").asString()) {
             case "integer" -> text.matches("[0-9]+");
             case "boolean" -> text.matches("(true|false)?");
@@ -165,7 +170,8 @@ public final class DescribedExchange {
             faults.add("a body");
         } else if (body.length > 0) {
             String content = pointer + "/requestBody/content/application~1json";
-            if (!DOCUMENT.at(content).isMissingNode()) {
+            if (!DOCUMENT.at(content).isMissingNode()
+                    && !operation.at("/requestBody/content").has("*/*")) {
                 checkJson(content, body);
             }
         }

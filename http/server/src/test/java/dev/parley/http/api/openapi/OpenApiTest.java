@@ -186,6 +186,43 @@ class OpenApiTest {
         }
     }
 
+    /** A generated client sends no {@code Accept} of its own accord, and waits for the whole body. */
+    @Test
+    void noCallBecomesAStreamWithoutARequiredParameterThatSaysSo() {
+        Map<String, List<String>> required = new TreeMap<>();
+        routes().forEach((name, route) -> {
+            JsonNode operation = operation(name, route);
+            if (route.events() && name.startsWith("GET ")) {
+                required.put(
+                        operation.get("operationId").asString(),
+                        operation
+                                .path("parameters")
+                                .valueStream()
+                                .map(DescribedExchange::resolved)
+                                .filter(parameter -> parameter.has("required")
+                                        && !parameter.get("in").asString().equals("path"))
+                                .map(parameter -> parameter.get("name").asString())
+                                .toList());
+            }
+        });
+        for (String page : List.of("listEvents", "listMessages")) {
+            assertEquals(List.of(), required.remove(page), page);
+        }
+        for (String poll : List.of("watchKeys", "watchConfig", "watchLedger")) {
+            assertEquals(List.of("wait"), required.remove(poll), poll);
+        }
+        assertEquals(Set.of(List.of("Accept")), Set.copyOf(required.values()), required::toString);
+    }
+
+    @Test
+    void aBodyThatCanBeJsonHasNoOtherTypeInAGeneratedClient() {
+        document.get("paths").findValues("content").stream()
+                .filter(content -> content.has(Answer.JSON))
+                .forEach(content -> assertEquals(1, content.size(), content::toString));
+        JsonNode watch = document.at("/paths/~1v1~1watch/get/responses/200");
+        assertTrue(watch.path(JsonContent.OTHER_CONTENT).has(Answer.EVENTS));
+    }
+
     @Test
     void theDocumentIsWhole() {
         assertEquals("3.1.0", document.get("openapi").asString());
