@@ -125,6 +125,6 @@ class LockService:
         self.grants = [(201, {}, {"token": 7, "lease": "9"})]
 
     def __call__(self, request):
-        if request.path.startswith(("/v1/locks/", "/v1/elections/")):
+        if request.path.startswith(("/v1/locks/", "/v1/semaphores/", "/v1/elections/")):
             return self.grants.pop(0) if len(self.grants) > 1 else self.grants[0]
         return self.renewal if request.path.endswith(":keepalive") else (200, {}, {"revision": 1})

@@ -74,7 +74,7 @@ def test_wrong_arguments_send_nothing(node, client):
     for call in (
         lambda: client.config.set_cluster_wide("a"),
         lambda: client.config.set_cluster_wide("a", math.nan),
-        lambda: client.singleton("a/b", print),
+        lambda: client.singleton("..", print),
         lambda: client.singleton("a", None),
         lambda: client.once_per("a", 1.5, print),
         lambda: client.once_per("a", 60, lambda: None),
@@ -134,7 +134,7 @@ def test_a_claim_without_a_response_runs_the_job_only_if_it_was_stored(node, cli
 def test_an_async_singleton_has_only_its_own_timeout_and_keeps_its_term_to_the_end(node, client, monkeypatch, options):
     default = parley._asyncio._Default(0.01)
     monkeypatch.setattr(parley._asyncio, "_CALLBACK_TIMEOUT", default)
-    monkeypatch.setattr(parley.on_loop, "__defaults__", (default,))
+    monkeypatch.setattr(parley.on_loop.__wrapped__, "__defaults__", (default,))
 
     async def index(term):
         try:
@@ -143,6 +143,7 @@ def test_an_async_singleton_has_only_its_own_timeout_and_keeps_its_term_to_the_e
         finally:
             await asyncio.sleep(0.2)
             events.append(term.held)
+            term.stopping.set()
 
     async def main():
         work = parley.on_loop(index, **options)

@@ -82,7 +82,7 @@ def test_a_child_inherits_neither_a_lock_nor_a_connection(node):
     node.respond = LockService()
     with start(node, program) as process:
         assert process.stdout.read().splitlines() == ["False True refused", "True False 1"]
-    assert [request.method for request in node.requests] == ["POST", "POST", "PUT", "PUT", "DELETE"]
+    assert [request.method for request in node.requests] == ["POST", "PUT", "PUT", "DELETE"]
     assert [request.path for request in node.requests if request.port != node.requests[0].port] == ["/v1/kv/child"]
 
 

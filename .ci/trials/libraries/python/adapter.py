@@ -1,11 +1,16 @@
 """Drives the Python library for the conformance suite, in the protocol of ../README.md."""
 
 import json
+import math
 import os
 import sys
 import threading
+import time
+from concurrent.futures import Future, ThreadPoolExecutor
 from datetime import datetime
 from typing import Any
+
+import timing
 
 import parley
 
@@ -51,6 +56,18 @@ def forward(watch: parley.Watch) -> None:
             print(error, file=sys.stderr)
 
 
+def condition(key: str, revision: int = 0, value: str | None = None) -> parley.HasRevision | parley.HasValue:
+    return parley.HasRevision(key, revision) if value is None else parley.HasValue(key, value)
+
+
+def operation(op: str, key: str, value: str = "") -> parley.Put | parley.Delete | parley.Get:
+    return parley.Put(key, value) if op == "put" else parley.Delete(key) if op == "delete" else parley.Get(key)
+
+
+def increment(entry: parley.Entry | None) -> str:
+    return str(int(entry.text) + 1 if entry else 1)
+
+
 class Adapter:
     """Has a method for each operation."""
 
@@ -92,9 +109,44 @@ class Adapter:
         entry = self.client.keys.get(key)
         return {"value": entry.text, "revision": entry.revision} if entry else {"value": None, "revision": 0}
 
-    def put(self, key: str, value: str, if_revision: int | None = None, lock: str = "", term: int = 0) -> Json:
-        held = self.locks[lock] if lock else self.terms.get(term)
-        return {"revision": self.client.keys.put(key, value, if_revision=if_revision, lock=held)}
+    def fenced(self, lock: str = "", term: int = 0, **options: Any) -> Json:
+        """Returns the options with the fence that a request names."""
+        return options | ({"lock": self.locks[lock] if lock else self.terms[term]} if lock or term else {})
+
+    def put(self, key: str, value: str, **options: Any) -> Json:
+        return {"revision": self.client.keys.put(key, value, **self.fenced(**options))}
+
+    def delete_prefix(self, prefix: str, **fence: Any) -> Json:
+        return {"deleted": self.client.keys.delete_prefix(prefix, **self.fenced(**fence))}
+
+    def transaction(self, when: list[Json], then: list[Json], otherwise: list[Json], **fence: Any) -> Json:
+        result = self.client.keys.transaction(
+            when=[condition(**each) for each in when],
+            then=[operation(**each) for each in then],
+            otherwise=[operation(**each) for each in otherwise],
+            **self.fenced(**fence),
+        )
+        values = [entry and entry.text for entry in result.entries]
+        return {"succeeded": result.succeeded, "revision": result.revision, "values": values}
+
+    def update(self, key: str, workers: int, times: int, **fence: Any) -> None:
+        def work() -> None:
+            for _ in range(times):
+                self.client.keys.update(key, increment, **self.fenced(**fence))
+
+        with ThreadPoolExecutor(workers) as pool:
+            for worker in [pool.submit(work) for _ in range(workers)]:
+                worker.result()
+
+    def slip(self, what: str, key: str) -> Json:
+        options = {"empty-condition": "if_revision", "empty-fence": "lock", "misspelt-option": "if_revison"}
+        if what == "extra-argument":
+            return {"revision": self.client.keys.put(key, "slipped", 0)}
+        value = 0 if what == "misspelt-option" else None
+        return {"revision": self.client.keys.put(key, "slipped", **{options[what]: value})}
+
+    def time(self, call: str, name: str, bytes: int, count: int) -> Json:
+        return timing.compare(self.client, call, name, bytes, count)
 
     def delete(self, key: str) -> None:
         self.client.keys.delete(key)
@@ -105,13 +157,41 @@ class Adapter:
     def watch(self, prefix: str) -> None:
         threading.Thread(target=forward, args=[self.client.keys.watch(prefix)]).start()
 
-    def lock(self, name: str, ttl: float, wait: float) -> Json:
-        lock = self.client.lock(name, ttl=ttl, wait=wait, on_lost=lambda: emit(event="lock-lost", name=name))
+    def lock(self, name: str, wait: float | str, **options: Any) -> Json:
+        acquire = self.client.semaphore if "limit" in options else self.client.lock
+        seconds = math.inf if wait == "forever" else wait
+        lock = acquire(name, wait=seconds, on_lost=lambda: emit(event="lock-lost", name=name), **options)
         self.locks[name] = lock
         return {"token": lock.token}
 
     def unlock(self, name: str) -> None:
         self.locks.pop(name).release()
+
+    def nested_lock(self, name: str, outer: str, inner: str, elsewhere: bool = False) -> None:
+        asked: Future[Future[None]] = Future()
+
+        def ask() -> None:
+            with self.client.lock(name, wait=60) if inner == "lock" else self.client.semaphore(name, 2, wait=60):
+                pass
+
+        def own(*_: parley.Term) -> None:
+            if elsewhere:
+                answer = pool.submit(ask)
+                time.sleep(1)
+            else:
+                answer = Future()
+                try:
+                    answer.set_result(ask())
+                except parley.ParleyError as error:
+                    answer.set_exception(error)
+            asked.set_result(answer)
+
+        with ThreadPoolExecutor(1) as pool:
+            with self.client.lock(name) if outer == "lock" else self.client.singleton(name, own):
+                if outer == "lock":
+                    own()
+                answer = asked.result()
+            answer.result()
 
     def set_cluster_wide(self, changes: Json, **options: Any) -> Json:
         values = {path: value for path, value in changes.items() if value is not None}
@@ -131,6 +211,11 @@ class Adapter:
         def lead(term: parley.Term) -> None:
             self.terms[term.token] = term
             emit(event="term-began", token=term.token)
+            if style in ("returning", "resigning"):
+                term.on_stop(lambda: emit(event="term-ended", token=term.token))
+                if style == "resigning":
+                    term.release()
+                return
             term.stopping.wait()
             emit(event="term-ended", token=term.token)
             if style == "stubborn":
@@ -148,6 +233,12 @@ class Adapter:
 
         self.tasks["once-per"] = self.client.once_per(name, period, job, ttl=ttl)
 
+    def on_schedule(self, name: str, schedule: str, **options: Any) -> None:
+        def job(start: datetime, _: parley.Term) -> None:
+            emit(event="ran", period=int(start.timestamp()) * 1000)
+
+        self.tasks["on-schedule"] = self.client.on_schedule(name, schedule, job, **options)
+
     def register(self, service: str, address: str, ttl: float) -> None:
         self.tasks["register"] = self.client.register(service, address, ttl=ttl)
 
@@ -162,8 +253,11 @@ with parley.Client(timeout=float(os.environ.get("ADAPTER_TIMEOUT", "30"))) as cl
     adapter = Adapter(client)
     for line in sys.stdin.buffer:
         request = json.loads(line)
-        number, operation = request.pop("id"), request.pop("op").replace("-", "_")
+        number, method = request.pop("id"), request.pop("op").replace("-", "_")
         try:
-            emit(id=number, ok=True, **getattr(adapter, operation)(**request) or {})
+            emit(id=number, ok=True, **getattr(adapter, method)(**request) or {})
         except parley.ParleyError as error:
-            emit(id=number, ok=False, error=str(error), outcome=error.outcome, type=error.type, doubt=error.doubt)
+            details = {name: getattr(error, name) for name in ("outcome", "type", "doubt", "held_as")}
+            emit(id=number, ok=False, error=str(error), **details)
+        except (TypeError, ValueError) as error:
+            emit(id=number, ok=False, error=str(error), outcome="not-applied")

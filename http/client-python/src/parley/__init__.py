@@ -5,6 +5,7 @@ from ._binding import Binding
 from ._client import Client
 from ._config import Commit, Config, ConfigEntry
 from ._discovery import Instances
+from ._entry import Entry
 from ._errors import (
     AccessError,
     ConfigError,
@@ -13,13 +14,15 @@ from ._errors import (
     ParleyError,
     UnavailableError,
 )
-from ._keys import Change, Entry, Keys, Watch
+from ._keys import Change, Keys, Watch
 from ._lock import Lock
 from ._singleton import Term
 from ._task import Task
+from ._transaction import Absent, Delete, Exists, Get, HasRevision, HasValue, Put, TransactionResult
 from ._values import Values
 
 __all__ = [
+    "Absent",
     "AccessError",
     "Binding",
     "Change",
@@ -29,14 +32,21 @@ __all__ = [
     "ConfigEntry",
     "ConfigError",
     "ConflictError",
+    "Delete",
     "Entry",
+    "Exists",
+    "Get",
+    "HasRevision",
+    "HasValue",
     "Instances",
     "Keys",
     "Lock",
     "LockTimeoutError",
     "ParleyError",
+    "Put",
     "Task",
     "Term",
+    "TransactionResult",
     "UnavailableError",
     "Values",
     "Watch",

@@ -1,9 +1,16 @@
-"""Lets a coroutine function serve as a callback."""
+"""Connects the library's threads with an event loop."""
 
+import contextlib
 import inspect
 import threading
-from collections.abc import Callable, Coroutine
+from collections.abc import AsyncIterator, Callable, Coroutine
+from concurrent.futures import Future
 from typing import Any, ParamSpec, TypeVar
+
+from ._callbacks import refuse_generator
+from ._lock import Lock
+from ._owner import Owner
+from ._strict import strict
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -25,18 +32,21 @@ class _ThreadState(threading.local):
 this_thread = _ThreadState()
 
 
-def on_loop(function: Callable[P, Coroutine[Any, Any, R]], timeout: float = _CALLBACK_TIMEOUT) -> Callable[P, R]:
+@strict
+def on_loop(function: Callable[P, Coroutine[Any, Any, R]], timeout: float | None = _CALLBACK_TIMEOUT) -> Callable[P, R]:
     """Returns a callback that runs the coroutine function on the current event loop, and waits for its result.
 
     The coroutine is cancelled after `timeout` seconds. The default does not apply to a singleton or a job.
     """
     import asyncio  # Slow to import, and most programs do not need it.
 
+    refuse_generator(function)
     loop, loop_thread = asyncio.get_running_loop(), threading.current_thread()
+    is_endless = timeout is None or timeout > threading.TIMEOUT_MAX
 
     def run_to_end(work: Coroutine[Any, Any, R]) -> R:
         """Also waits for the clean-up after a timeout, because the term must outlast the coroutine."""
-        limited = asyncio.wait_for(work, None if timeout is _CALLBACK_TIMEOUT else timeout)
+        limited = asyncio.wait_for(work, None if is_endless or timeout is _CALLBACK_TIMEOUT else timeout)
         future, ended = asyncio.run_coroutine_threadsafe(limited, loop), threading.Event()
         future.add_done_callback(lambda _: ended.set())
         while not ended.wait(_LOOP_CHECK_INTERVAL):
@@ -47,29 +57,57 @@ def on_loop(function: Callable[P, Coroutine[Any, Any, R]], timeout: float = _CAL
     def call(*args: P.args, **kwargs: P.kwargs) -> R:
         if threading.current_thread() is loop_thread:
             raise RuntimeError("this call would block the event loop; use asyncio.to_thread")
-        if this_thread.works_under_term:
-            return run_to_end(function(*args, **kwargs))
-        future = asyncio.run_coroutine_threadsafe(function(*args, **kwargs), loop)
+        work = _on_behalf_of(Owner.current(), function(*args, **kwargs))
+        if this_thread.works_under_term or is_endless:
+            return run_to_end(work)
+        future = asyncio.run_coroutine_threadsafe(work, loop)
         try:
             return future.result(timeout)
         finally:
             future.cancel()
 
+    # The calls that take a callback check its parameters.
+    with contextlib.suppress(ValueError):
+        vars(call)["__signature__"] = inspect.signature(function, follow_wrapped=False)
     return call
 
 
-def synchronous(function: Callable[P, R]) -> Callable[P, R]:
-    """A coroutine that nobody awaits would accept every value, and pass every health check."""
-    if not callable(function):
-        raise TypeError(f"a callback must be a function, not {type(function).__name__}")
-    if inspect.iscoroutinefunction(function):
-        raise TypeError("wrap an async callback in parley.on_loop")
+async def _on_behalf_of(owner: Owner, work: Coroutine[Any, Any, R]) -> R:
+    owner.assume()
+    return await work
 
-    def call(*args: P.args, **kwargs: P.kwargs) -> R:
-        result = function(*args, **kwargs)
-        if inspect.iscoroutine(result):
-            result.close()
-            raise TypeError("wrap an async callback in parley.on_loop")
-        return result
 
-    return call
+@contextlib.asynccontextmanager
+async def holding(check: Callable[[], None], acquire: Callable[[Callable[[], bool]], Lock]) -> AsyncIterator[Lock]:
+    """`check` runs in the task. `acquire` blocks, and gets a function that says whether the task has been cancelled."""
+    import asyncio
+
+    check()
+    abandoned = threading.Event()
+    grant = _on_new_thread(lambda: acquire(abandoned.is_set))
+    try:
+        lock = await asyncio.wrap_future(grant)
+    except asyncio.CancelledError:
+        abandoned.set()
+        _on_new_thread(lambda: grant.result().release())
+        raise
+    Owner.current().add(lock)
+    try:
+        yield lock
+    finally:
+        await asyncio.wrap_future(_on_new_thread(lock.release))
+
+
+def _on_new_thread(function: Callable[[], R]) -> Future[R]:
+    """In the loop's executor, the waiters could occupy all threads, so that the holder could never release the lock."""
+    future: Future[R] = Future()
+    future.set_running_or_notify_cancel()
+
+    def run() -> None:
+        try:
+            future.set_result(function())
+        except BaseException as error:
+            future.set_exception(error)
+
+    threading.Thread(target=run, name="parley-asyncio", daemon=True).start()
+    return future

@@ -20,12 +20,15 @@ from ._failover import Cluster
 from ._instance import Version, has_vanished
 from ._reasons import describe, redact
 from ._session import Session, Source
+from ._strict import strict
 
 T = TypeVar("T")
 
 _log = logging.getLogger("parley")
 
 _CACHE_AFTER = 5.0
+# The waits of the module threading refuse math.inf.
+_ENDLESS = threading.TIMEOUT_MAX / 2
 _CHECK_INTERVAL = 2.0
 _FAILURES_TO_REJECT = 3
 # The first delay gives the node time to respond to a rejection, because the last stable version may be out of date.
@@ -50,6 +53,7 @@ def _after(seconds: float, task: Callable[[], None]) -> threading.Timer:
     return timer
 
 
+@strict
 class Binding(Generic[T]):
     """An application's configuration, kept up to date. Get one from `Client.bind`."""
 
@@ -82,7 +86,7 @@ class Binding(Generic[T]):
         self._threads: list[threading.Thread] = []
         self._yielded_at = time.monotonic()
         _fork.notice()
-        timeout = min(timeout, _CACHE_AFTER) if self._last_stable else timeout
+        timeout = min(timeout, _CACHE_AFTER if self._last_stable else _ENDLESS)
         self._open_session(timeout, _fork.parent_id())
         try:
             self._start(timeout)

@@ -1,24 +1,30 @@
 """The entry point of the library."""
 
-import inspect
+import functools
 import weakref
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager
 from datetime import datetime, timedelta
 from typing import Any, TypeVar, overload
 
 from . import _fork
-from ._asyncio import synchronous
+from ._asyncio import holding
 from ._binding import Binding
 from ._cache import Cache
+from ._callbacks import synchronous
+from ._claim import Claim, check_ttl
 from ._config import Config
 from ._discovery import Instances, Registration
 from ._failover import Cluster
 from ._keys import Keys, Watch
 from ._lock import Lock
 from ._once_per import PeriodicJob
+from ._owner import Owner
+from ._schedule import ScheduledJob
 from ._session import Source
 from ._settings import Credentials, File, check_name, identify, parse_endpoints
 from ._singleton import Singleton, Term
+from ._strict import strict
 from ._task import Task
 from ._values import Values, converter
 
@@ -26,6 +32,7 @@ T = TypeVar("T")
 AnyTask = TypeVar("AnyTask", bound=Task)
 
 
+@strict
 class Client:
     """A connection to one cluster. A program needs only one, which all its threads can share."""
 
@@ -100,8 +107,8 @@ class Client:
             self._cluster,
             source,
             converter(validate, keep_dots),
-            synchronous(on_change) if on_change else None,
-            synchronous(health_check or (lambda _: True)),
+            synchronous(on_change, "value") if on_change else None,
+            synchronous(health_check or (lambda _: True), "value"),
             Cache(cache, source.target),
             self._cluster.timeout if timeout is None else timeout,
         )
@@ -109,45 +116,126 @@ class Client:
         return binding
 
     def lock(
-        self, name: str, *, wait: float = 0.0, ttl: float = 15.0, on_lost: Callable[[], object] | None = None
+        self,
+        name: str,
+        *,
+        wait: float = 0.0,
+        ttl: float = 15.0,
+        shared: bool = False,
+        on_lost: Callable[[], object] | None = None,
     ) -> Lock:
-        """Acquires a lock within `wait` seconds. It outlives a holder that has died by `ttl` seconds."""
-        _check_ttl(ttl)
-        lock = Lock(self._cluster, check_name("a lock's name", name), ttl, wait, synchronous(on_lost or (lambda: None)))
-        self._open.add(lock)
-        return lock
+        """Acquires a lock within `wait` seconds, which may be `math.inf`. It outlives a dead holder by `ttl` seconds.
+
+        Any number of holders can have a `shared` lock at once, but not together with an exclusive holder.
+        """
+        return self._hold(Claim("lock", name, ttl, shared), wait, on_lost)
+
+    def semaphore(
+        self,
+        name: str,
+        limit: int,
+        *,
+        permits: int = 1,
+        wait: float = 0.0,
+        ttl: float = 15.0,
+        on_lost: Callable[[], object] | None = None,
+    ) -> Lock:
+        """Acquires some of a semaphore's `limit` permits. The other options are those of `lock`."""
+        return self._hold(Claim("semaphore", name, ttl, limit=limit, permits=permits), wait, on_lost)
+
+    def async_lock(
+        self,
+        name: str,
+        *,
+        wait: float = 0.0,
+        ttl: float = 15.0,
+        shared: bool = False,
+        on_lost: Callable[[], object] | None = None,
+    ) -> AbstractAsyncContextManager[Lock]:
+        """Is `lock` for `async with`. The lock belongs to the task, and cancelling the task ends the wait."""
+        return self._hold_in_task(Claim("lock", name, ttl, shared), wait, on_lost)
+
+    def async_semaphore(
+        self,
+        name: str,
+        limit: int,
+        *,
+        permits: int = 1,
+        wait: float = 0.0,
+        ttl: float = 15.0,
+        on_lost: Callable[[], object] | None = None,
+    ) -> AbstractAsyncContextManager[Lock]:
+        """Is `semaphore` for `async with`."""
+        return self._hold_in_task(Claim("semaphore", name, ttl, limit=limit, permits=permits), wait, on_lost)
 
     def singleton(self, name: str, function: Callable[[Term], object], *, ttl: float = 15.0) -> Task:
-        """Runs the function on a thread whenever this instance leads the election `name`.
+        """Runs the function on a thread whenever this instance becomes the leader of the election `name`.
 
-        The function must return once `term.stopping` is set. After it has returned or raised, the instance resigns
-        and campaigns again. A leader that has died is replaced after `ttl` seconds.
+        The function either works until `term.stopping` is set, or starts its work, passes what stops it to
+        `term.on_stop`, and returns. The instance keeps its term until it loses it, calls `term.release`, or closes the
+        task. If the function raises, the instance resigns. A leader that has died is replaced after `ttl` seconds.
         """
-        check_name("a singleton's name", name)
-        _check_parameters(function, "term")
-        return self._own(Singleton(self._cluster, name, synchronous(function), _check_ttl(ttl)))
+        return self._own(Singleton(self._cluster, Claim("election", name, ttl), synchronous(function, "term")))
 
     def once_per(
         self, name: str, period: float | timedelta, job: Callable[[datetime, Term], object], *, ttl: float = 15.0
     ) -> Task:
         """Runs the job on one instance, at most once in each period. The job gets the period's start and the term."""
-        check_name("a job's name", name)
-        _check_parameters(job, "start", "term")
         seconds = period.total_seconds() if isinstance(period, timedelta) else period
         if not 1 <= seconds <= 366 * 86_400 or seconds % 1:
             raise ValueError(f"the period must be whole seconds, from 1 second to 366 days, not {period}")
-        return self._own(PeriodicJob(self._cluster, name, int(seconds), synchronous(job), _check_ttl(ttl)))
+        claim = Claim("election", name, ttl)
+        return self._own(PeriodicJob(self._cluster, claim, int(seconds), synchronous(job, "start", "term")))
+
+    def on_schedule(
+        self,
+        name: str,
+        schedule: str,
+        job: Callable[[datetime, Term], object],
+        *,
+        zone: str | None = None,
+        ttl: float = 15.0,
+    ) -> Task:
+        """Runs the job on one instance, at most once at each time of a cron schedule such as `0 2 * * *`.
+
+        `zone` is a name such as `Europe/Berlin`. The job gets the due time in UTC, and the term.
+        """
+        claim = Claim("election", name, ttl)
+        return self._own(ScheduledJob(self._cluster, claim, schedule, zone, synchronous(job, "start", "term")))
 
     def register(self, service: str, address: str, *, ttl: float = 15.0) -> Task:
         """Keeps the address among the service's instances. It outlives a process that has died by `ttl` seconds."""
-        if not isinstance(address, str) or not address:
+        if not address:
             raise ValueError(f"an address must be a text such as 10.0.0.7:8080, not {address!r}")
-        return self._own(Registration(self._cluster, check_name("a service's name", service), address, _check_ttl(ttl)))
+        return self._own(Registration(self._cluster, check_name("a service's name", service), address, check_ttl(ttl)))
 
     def instances(self, service: str, on_change: Callable[[list[str]], object] | None = None) -> Instances:
         """Follows a service's addresses. `on_change` gets the first list in this call, and later ones on a thread."""
         check_name("a service's name", service)
-        return self._own(Instances(self._cluster, service, synchronous(on_change or (lambda _: None))))
+        return self._own(Instances(self._cluster, service, synchronous(on_change or (lambda _: None), "addresses")))
+
+    def _hold(self, claim: Claim, wait: float, on_lost: Callable[[], object] | None) -> Lock:
+        self._refuse_deadlock(claim, wait)
+        lock = self._acquire(claim, wait, on_lost and synchronous(on_lost), lambda: False)
+        Owner.current().add(lock)
+        return lock
+
+    def _hold_in_task(
+        self, claim: Claim, wait: float, on_lost: Callable[[], object] | None
+    ) -> AbstractAsyncContextManager[Lock]:
+        acquire = functools.partial(self._acquire, claim, wait, on_lost and synchronous(on_lost))
+        return holding(lambda: self._refuse_deadlock(claim, wait), acquire)
+
+    def _refuse_deadlock(self, claim: Claim, wait: float) -> None:
+        if wait > 0:
+            Owner.current().refuse_deadlock(self._cluster, claim)
+
+    def _acquire(
+        self, claim: Claim, wait: float, on_lost: Callable[[], object] | None, cancelled: Callable[[], bool]
+    ) -> Lock:
+        lock = Lock(self._cluster, claim, wait, on_lost or (lambda: None), cancelled)
+        self._open.add(lock)
+        return lock
 
     def _own(self, task: AnyTask) -> AnyTask:
         self._tasks.add(task)
@@ -172,19 +260,3 @@ class Client:
 
     def __exit__(self, *_: object) -> None:
         self.close()
-
-
-def _check_parameters(function: Callable[..., object], *names: str) -> None:
-    """Otherwise the mistake would show only when this instance leads, and would use up a job's period."""
-    try:
-        inspect.signature(function, follow_wrapped=False).bind(*names)
-    except ValueError:
-        pass  # Some built-in functions have no signature.
-    except TypeError:
-        raise TypeError(f"the function must take the arguments ({', '.join(names)})") from None
-
-
-def _check_ttl(ttl: float) -> float:
-    if not 3 <= ttl <= 86_400:
-        raise ValueError(f"the TTL must be 3 to 86400 seconds, not {ttl}")
-    return ttl

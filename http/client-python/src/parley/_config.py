@@ -10,15 +10,15 @@ from urllib.parse import quote
 from ._errors import ParleyError
 from ._failover import Cluster
 from ._http import Reply
-from ._keys import locate, write_headers
-from ._lock import Lock
+from ._keys import Fences, locate, write_headers
+from ._strict import NOT_GIVEN, strict
 
 _log = logging.getLogger("parley")
 
-_NO_VALUE: Any = object()
 _VOTE_TIMEOUT = 5.0
 
 
+@strict
 @dataclass(frozen=True)
 class ConfigEntry:
     value: Any = field(repr=False)
@@ -26,6 +26,7 @@ class ConfigEntry:
     """The revision of the entry's last change."""
 
 
+@strict
 @dataclass(frozen=True)
 class Commit:
     revision: int
@@ -35,6 +36,7 @@ class Commit:
     """What the node finds suspicious, such as a change of a value's type. The library also logs these."""
 
 
+@strict
 class Config:
     """The entries of the configuration, as `Client.config`."""
 
@@ -55,12 +57,12 @@ class Config:
     def set_cluster_wide(
         self,
         path: str | Mapping[str, Any],
-        value: Any = _NO_VALUE,
+        value: Any = NOT_GIVEN,
         *,
         delete: Sequence[str] = (),
-        if_revision: int | None = None,
-        if_unchanged: tuple[str, int] | None = None,
-        lock: Lock | None = None,
+        if_revision: int = NOT_GIVEN,
+        if_unchanged: tuple[str, int] = NOT_GIVEN,
+        lock: Fences = NOT_GIVEN,
         wait_for_all: bool = False,
         comment: str = "",
         allow: Sequence[str] = (),
@@ -71,12 +73,8 @@ class Config:
         `if_unchanged` is a prefix below which nothing may have changed after a revision. `allow` lists the kinds
         of doubtful changes to insist on, as `ParleyError.doubt` names them.
         """
-        if isinstance(path, str) == (value is _NO_VALUE):
+        if isinstance(path, str) == (value is NOT_GIVEN):
             raise TypeError("pass either a path and a value, or a mapping from paths to values")
-        if isinstance(delete, str):
-            raise TypeError("delete must be a list of paths")
-        if isinstance(allow, str):
-            raise TypeError("allow must be a list of kinds")
         values = {path: value} if isinstance(path, str) else path
         for name in values:
             if name.endswith("/"):
@@ -84,7 +82,7 @@ class Config:
         changes = [{"path": name, "value": each} for name, each in values.items()]
         changes += [{"path": name, "delete": True} for name in delete]
         release: dict[str, object] = {"changes": changes, "comment": comment}
-        if if_unchanged:
+        if if_unchanged is not NOT_GIVEN:
             release["unchanged"] = {"prefixes": [if_unchanged[0]], "since": if_unchanged[1]}
         body = json.dumps(release, allow_nan=False, ensure_ascii=False, separators=(",", ":")).encode()
         # The node gives up before the client does, because only the node knows what became of the change.
@@ -101,9 +99,28 @@ class Config:
             _log.warning("committed revision %d with a warning: %s", result["revision"], warning)
         return Commit(result["revision"], tuple(result.get("pending", ())), warnings)
 
-    def delete(self, path: str, **options: Any) -> Commit:
+    def delete(
+        self,
+        path: str,
+        *,
+        if_revision: int = NOT_GIVEN,
+        if_unchanged: tuple[str, int] = NOT_GIVEN,
+        lock: Fences = NOT_GIVEN,
+        wait_for_all: bool = False,
+        comment: str = "",
+        allow: Sequence[str] = (),
+    ) -> Commit:
         """Deletes an entry if it exists. The options are those of `set_cluster_wide`."""
-        return self.set_cluster_wide({}, delete=[path], **options)
+        return self.set_cluster_wide(
+            {},
+            delete=[path],
+            if_revision=if_revision,
+            if_unchanged=if_unchanged,
+            lock=lock,
+            wait_for_all=wait_for_all,
+            comment=comment,
+            allow=allow,
+        )
 
 
 def _send_allowing(send: Callable[[str], Reply], kinds: Sequence[str]) -> Reply:

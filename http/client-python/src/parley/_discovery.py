@@ -5,10 +5,12 @@ import threading
 from collections.abc import Callable
 
 from . import _fork
+from ._entry import TEXT
 from ._errors import ParleyError
 from ._failover import Cluster
 from ._keys import Watch, locate, read_pages, write_headers
 from ._lock import LEASE_ENDED, after_grace, renew_lease, revoke_lease
+from ._strict import strict
 from ._task import Task
 
 _log = logging.getLogger("parley")
@@ -27,7 +29,7 @@ class Registration(Task):
     def _step(self) -> None:
         if not (self._lease and self._renew(self._lease) and self._has_key()):
             target = f"{self._target}?ttl={round(self._ttl * 1000)}ms"
-            headers = self._headers | write_headers(None, None) | {"Content-Type": "text/plain; charset=utf-8"}
+            headers = self._headers | write_headers() | {"Content-Type": TEXT}
             cancelled = after_grace(self._closed.is_set)
             reply = self._cluster.send("PUT", target, headers, self._address.encode(), cancelled=cancelled)
             self._lease = reply.json()["lease"]
@@ -60,6 +62,7 @@ class Registration(Task):
             revoke_lease(self._cluster, self._lease)
 
 
+@strict
 class Instances(Task):
     """The addresses of a service's instances, kept up to date. Get one from `Client.instances`."""
 

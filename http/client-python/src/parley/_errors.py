@@ -18,6 +18,8 @@ class ParleyError(Exception):
     """What a schema or a node objects to in a change of the configuration."""
     doubt: str | None = None
     """The kind of a change that was refused as doubtful. To make the change anyway, pass it in `allow`."""
+    held_as: str | None = None
+    """How a name that could not be acquired is held: as a `lock`, `semaphore`, `election` or `process`."""
 
 
 class UnavailableError(ParleyError, ConnectionError):
@@ -37,4 +39,4 @@ class ConfigError(ParleyError, ValueError):
 
 
 class LockTimeoutError(ParleyError, TimeoutError):
-    """Others held the lock for the whole wait."""
+    """Others held the name for the whole wait."""

@@ -45,17 +45,20 @@ class Cluster:
         hold: float = 0.0,
         accepts: int = 304,
         retry_headers: Mapping[str, str] | None = None,
+        is_new: bool = False,
         cancelled: Callable[[], bool] = lambda: False,
     ) -> Reply:
         """Returns a response whose status is 2xx or `accepts`.
 
         `hold` is how long a node may hold the request on purpose. `retry_headers` replace `headers` after the first
-        attempt, and must not ask the node to hold the request.
+        attempt, and must not ask the node to hold the request. A request that `is_new` moves on from a node that
+        does not know it yet.
         """
         _fork.notice()
         deadline = time.monotonic() + hold + (self.timeout if timeout is None else timeout)
         causes: dict[Node, str] = {}
         untrusted: set[Node] = set()
+        too_old: set[Node] = set()
         in_doubt = False
         attempts = 0
         try:
@@ -88,7 +91,12 @@ class Cluster:
                         # The proposal was aborted for good, and a retry would only get this response again.
                         in_doubt = False
                         raise refusal
-                    if reply.status < 500 and reply.status not in (408, 429):
+                    if is_new and reply.status == 404 and refusal.type:
+                        too_old.add(node)
+                        refusal.args = (f"the nodes are too old: {target.partition('?')[0]} needs a version after 1.5",)
+                        if len(too_old) == len(self.nodes):
+                            raise refusal
+                    elif reply.status < 500 and reply.status not in (408, 429):
                         in_doubt &= not (refusal.type and reply.status in _FINAL_STATUSES)
                         raise refusal
                     in_doubt |= reply.status >= 500 and reply.status not in (503, 507)
@@ -126,6 +134,7 @@ def _refusal(node: Node, reply: Reply) -> ParleyError:
     error.status, error.type = reply.status, kind or None
     error.missing_permission, error.violations = problem.get("missing"), violations
     error.doubt = problem.get("allow") if kind else None
+    error.held_as = problem.get("held_as") if kind else None
     return error
 
 

@@ -2,33 +2,33 @@
 
 import base64
 import contextlib
+import random
+import time
 import uuid
 from collections import deque
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
 from typing import Literal
 from urllib.parse import quote
 
+from . import _transaction
+from ._callbacks import synchronous
+from ._entry import TEXT, Entry
 from ._errors import ParleyError
 from ._failover import Cluster
 from ._http import CancelledError, Reply
-from ._lock import Lock
+from ._lock import LEASE_GONE, Lock
+from ._strict import NOT_GIVEN, strict
+from ._transaction import Condition, Get, Operation, TransactionResult
 
 _WATCH_WAIT = 4
+_CONFLICT_PAUSE_MIN = 0.005
+_CONFLICT_PAUSE_MAX = 0.25
+
+Fences = Lock | Sequence[Lock]
 
 
-@dataclass(frozen=True)
-class Entry:
-    key: str
-    value: bytes = field(repr=False)
-    revision: int
-    """The revision of the key's last change."""
-
-    @property
-    def text(self) -> str:
-        return self.value.decode()
-
-
+@strict
 @dataclass(frozen=True)
 class Change(Entry):
     """An event of a watch. The value of a deletion is empty."""
@@ -36,6 +36,7 @@ class Change(Entry):
     type: Literal["put", "delete"]
 
 
+@strict
 class Watch:
     """Iterates over the changes below a prefix, each once and in order. After an error, iterating again resumes it."""
 
@@ -103,6 +104,7 @@ class Watch:
         self.close()
 
 
+@strict
 class Keys:
     """The key-value store, as `Client.keys`."""
 
@@ -110,26 +112,84 @@ class Keys:
         self._cluster, self._on_watch = cluster, on_watch
 
     def get(self, key: str) -> Entry | None:
-        try:
-            reply = self._send("GET", key, {})
-        except ParleyError as error:
-            if error.type == "no-such-key":
-                return None
-            raise
-        return Entry(key, reply.body, reply.mod_revision())
+        reply = self._read(key)
+        return Entry(key, reply.body, reply.mod_revision()) if reply else None
 
-    def put(self, key: str, value: str | bytes, *, if_revision: int | None = None, lock: Lock | None = None) -> int:
-        """Returns the revision of the write. With `if_revision=0`, the key must not exist."""
-        headers = write_headers(if_revision, lock)
-        if isinstance(value, str):
-            value, headers["Content-Type"] = value.encode(), "text/plain; charset=utf-8"
-        elif not isinstance(value, bytes):
-            raise TypeError(f"a value must be str or bytes, not {type(value).__name__}")
-        return int(self._send("PUT", key, headers, value).json()["revision"])
+    def put(
+        self,
+        key: str,
+        value: str | bytes,
+        *,
+        if_revision: int = NOT_GIVEN,
+        ttl: float | None = None,
+        lock: Fences = NOT_GIVEN,
+    ) -> int:
+        """Returns the revision of the write. With `if_revision=0`, the key must not exist.
 
-    def delete(self, key: str, *, if_revision: int | None = None, lock: Lock | None = None) -> bool:
+        With `ttl`, the key is deleted after that many seconds, unless it is written again.
+        """
+        if ttl is not None and not 1 <= ttl <= 86_400:
+            raise ValueError(f"the TTL of a key must be 1 to 86400 seconds, not {ttl}")
+        query = "" if ttl is None else f"?ttl={round(ttl * 1000)}ms"
+        return self._write(key, value, write_headers(if_revision, lock), query).revision
+
+    def update(self, key: str, function: Callable[[Entry | None], str | bytes], *, lock: Fences = NOT_GIVEN) -> Entry:
+        """Replaces the value with what the function returns for the key's entry, and returns the new entry.
+
+        If somebody else changes the key in between, the function is called again, until the client's timeout. The key
+        keeps its lease and its content type.
+        """
+        compute, fence = synchronous(function, "entry"), {"Parley-Fence": _fence(lock)}
+        deadline, pause = time.monotonic() + self._cluster.timeout, _CONFLICT_PAUSE_MIN
+        while True:
+            reply = self._read(key)
+            entry = Entry(key, reply.body, reply.mod_revision()) if reply else None
+            value = compute(entry)
+            if not isinstance(value, str | bytes):
+                raise TypeError(f"update(): the function must return str or bytes, not {type(value).__name__}")
+            headers, query = write_headers(entry.revision if entry else 0) | fence, ""
+            if reply and (content_type := reply.headers["Content-Type"]):
+                headers["Content-Type"] = content_type
+            if reply and (lease := reply.headers["Parley-Lease"]):
+                query = f"?lease={lease}"
+            try:
+                return self._write(key, value, headers, query)
+            except ParleyError as error:
+                # The end of the lease has deleted the key.
+                is_conflict = error.type in ("precondition-failed", *LEASE_GONE) and error.outcome == "not-applied"
+                if not is_conflict or time.monotonic() + pause > deadline:
+                    raise
+            # The module's own generator may be seeded alike in all contenders.
+            time.sleep(random.SystemRandom().uniform(0, pause))
+            pause = min(2 * pause, _CONFLICT_PAUSE_MAX)
+
+    def delete(self, key: str, *, if_revision: int = NOT_GIVEN, lock: Fences = NOT_GIVEN) -> bool:
         """Returns whether the key existed."""
         return self._send("DELETE", key, write_headers(if_revision, lock)).headers.get("Parley-Deleted") != "0"
+
+    def delete_prefix(self, prefix: str, *, lock: Fences = NOT_GIVEN) -> int:
+        """Deletes all keys that begin with the prefix, and returns their number."""
+        if not prefix:
+            raise ValueError("the prefix must not be empty, because that would delete every key")
+        target = f"/v1/kv?prefix={quote(prefix, safe='')}"
+        return int(self._cluster.send("DELETE", target, write_headers(lock=lock)).json()["deleted"])
+
+    def transaction(
+        self,
+        *,
+        when: Sequence[Condition] = (),
+        then: Sequence[Operation] = (),
+        otherwise: Sequence[Operation] = (),
+        lock: Fences = NOT_GIVEN,
+    ) -> TransactionResult:
+        """Runs `then` if all conditions hold, and `otherwise` if not, in one revision."""
+        then, otherwise = tuple(then), tuple(otherwise)
+        headers = write_headers(lock=lock) | {"Content-Type": "application/json"}
+        if all(isinstance(operation, Get) for operation in then + otherwise):
+            # Reads are safe to repeat, and the cluster limits the size of a response that it must remember.
+            del headers["Idempotency-Key"]
+        body = _transaction.encode(when, then, otherwise)
+        return _transaction.decode(self._cluster.send("POST", "/v1/txn", headers, body).json())
 
     def list(self, prefix: str) -> Iterator[Entry]:
         """Iterates over the keys with this prefix, all as of one revision, and reads one page at a time."""
@@ -142,9 +202,22 @@ class Keys:
         self._on_watch(watch)
         return watch
 
-    def _send(self, method: str, key: str, headers: dict[str, str], body: bytes = b"") -> Reply:
+    def _read(self, key: str) -> Reply | None:
+        try:
+            return self._send("GET", key, {})
+        except ParleyError as error:
+            if error.type == "no-such-key":
+                return None
+            raise
+
+    def _write(self, key: str, value: str | bytes, headers: dict[str, str], query: str) -> Entry:
+        if isinstance(value, str):
+            value, headers = value.encode(), {"Content-Type": TEXT} | headers
+        return Entry(key, value, int(self._send("PUT", key, headers, value, query).json()["revision"]))
+
+    def _send(self, method: str, key: str, headers: dict[str, str], body: bytes = b"", query: str = "") -> Reply:
         path, path_headers = locate("/v1/kv/", key)
-        return self._cluster.send(method, path, headers | path_headers, body)
+        return self._cluster.send(method, path + query, headers | path_headers, body)
 
 
 def locate(route: str, key: str) -> tuple[str, dict[str, str]]:
@@ -168,10 +241,18 @@ def read_pages(cluster: Cluster, prefix: str, cancelled: Callable[[], bool]) -> 
         after = f"&after={quote(page['next'], safe='')}"
 
 
-def write_headers(if_revision: int | None, lock: Lock | None) -> dict[str, str]:
-    headers = {"Idempotency-Key": uuid.uuid4().hex, "Parley-Fence": lock.fence if lock else ""}
+def write_headers(if_revision: int = NOT_GIVEN, lock: Fences = NOT_GIVEN) -> dict[str, str]:
+    headers = {"Idempotency-Key": uuid.uuid4().hex, "Parley-Fence": _fence(lock)}
     if if_revision == 0:
         headers["If-None-Match"] = "*"
-    elif if_revision is not None:
+    elif if_revision is not NOT_GIVEN:
         headers["If-Match"] = f'"{if_revision:d}"'
     return headers
+
+
+def _fence(locks: Fences) -> str:
+    if locks is NOT_GIVEN:
+        return ""
+    if fences := [lock.fence for lock in ([locks] if isinstance(locks, Lock) else locks)]:
+        return ", ".join(fences)
+    raise ValueError("the list of locks is empty; leave it out if you want no fence")

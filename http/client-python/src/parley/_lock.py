@@ -3,28 +3,35 @@
 import contextlib
 import json
 import logging
+import math
+import os
 import threading
 import time
 import uuid
 from collections.abc import Callable
 
 from . import _fork
+from ._claim import Claim, in_words
 from ._errors import ConflictError, LockTimeoutError, ParleyError, UnavailableError
 from ._failover import Cluster
 from ._http import CancelledError, Reply
+from ._strict import strict
 
 _log = logging.getLogger("parley")
 
-LEASE_ENDED = ("no-such-lease", "lease-not-found", "fenced")
+LEASE_GONE = ("no-such-lease", "lease-not-found")
+LEASE_ENDED = (*LEASE_GONE, "fenced")
 # The last tenth of the TTL lets the holder stop its work before a successor can start.
 _SAFE_SHARE = 0.9
 _RETRY_DELAY = 0.2
 _WAIT_MAX = 300
 _GRANT_GRACE = 2.0
+_OLD_RULE_FOR_NAMES = "1 to 128 letters, digits"
 
 
+@strict
 class Lock:
-    """A held lock, which is renewed in the background. Get one from `Client.lock`."""
+    """A held lock or share of a semaphore, which is renewed in the background. Get one from `Client.lock`."""
 
     name: str
     token: int
@@ -32,22 +39,17 @@ class Lock:
     lost: threading.Event
     """Is set when the lock is lost, but not when it is released."""
 
-    # An election follows the same protocol under other names.
-    _ROUTE, _FENCE_PREFIX = "/v1/locks/", ""
-    _OWNER_FIELDS: tuple[str, ...] = ("owner",)
-
     def __init__(
         self,
         cluster: Cluster,
-        name: str,
-        ttl: float,
+        claim: Claim,
         wait: float,
         on_lost: Callable[[], object],
         cancelled: Callable[[], bool] = lambda: False,
     ) -> None:
         """`cancelled` ends the wait, but not the renewals of a lock that has been granted."""
-        self.name, self.lost = name, threading.Event()
-        self._cluster, self._ttl, self._on_lost = cluster, ttl, on_lost
+        self.name, self.lost = claim.name, threading.Event()
+        self._cluster, self._claim, self._ttl, self._on_lost = cluster, claim, claim.ttl, on_lost
         self._lease: str | None = None
         self._safe_until = 0.0
         self._ended = threading.Event()
@@ -61,7 +63,7 @@ class Lock:
         _fork.register(self)
         # A renewal can hang in the resolver, which has no timeout, so another thread watches the clock.
         for task in (self._keep_renewing, self._await_loss):
-            threading.Thread(target=task, name=f"parley-lock-{name}", daemon=True).start()
+            threading.Thread(target=task, name=f"parley-lock-{self.name}", daemon=True).start()
 
     @property
     def held(self) -> bool:
@@ -75,7 +77,7 @@ class Lock:
         _fork.notice()
         if self._inherited:
             raise ConflictError(f"the lock {self.name} belongs to the parent process")
-        return f"{self._FENCE_PREFIX}{self.name}:{self.token}"
+        return self._claim.fence(self.token)
 
     def release(self) -> None:
         """If no node can be reached, the lock is released when its TTL ends."""
@@ -99,32 +101,48 @@ class Lock:
 
     def _acquire(self, deadline: float, cancelled: Callable[[], bool]) -> None:
         """Waits in rounds. The lease holds the place in the queue between them, on any node."""
-        has_queued = False
+        # A wait with an end fails early if no node has ever responded, because the endpoints may be wrong.
+        outlasts_outage, has_warned = deadline == math.inf, False
         while not cancelled():
+            began, has_lease, is_granted = time.monotonic(), self._lease is not None, False
             try:
-                reply = self._ask(min(max(deadline - time.monotonic(), 0), _WAIT_MAX), cancelled)
-                grant, has_queued = reply.json(), True
-                self._lease = grant["lease"]
-                if reply.status != 202:
+                reply = self._ask(min(max(deadline - began, 0), _WAIT_MAX), cancelled)
+                grant, outlasts_outage, has_warned = reply.json(), True, False
+                self._lease, is_granted = grant["lease"], reply.status != 202
+                if is_granted:
                     self.token = grant["token"]
-                    # The grant may have been made long before its response arrived.
-                    self._renew(grant["lease"], self.fence, self._cluster.timeout, cancelled)
+                    if has_lease or time.monotonic() - began > self._ttl / 12:
+                        # The grant may have been made long before its response arrived.
+                        self._renew(grant["lease"], self.fence, self._cluster.timeout, cancelled)
+                    else:
+                        self._safe_until = began + self._ttl * _SAFE_SHARE
                     return
             except ParleyError as error:
-                is_over = time.monotonic() >= deadline
+                is_over, is_outage = time.monotonic() >= deadline, isinstance(error, UnavailableError)
                 if error.type == "lock-held" and is_over:
-                    raise LockTimeoutError(f"the lock {self.name} is held by another client") from None
-                if is_over or not (
-                    error.type in (*LEASE_ENDED, "lock-held") or (has_queued and isinstance(error, UnavailableError))
-                ):
+                    raise self._timed_out(error) from None
+                if error.type == "malformed-path" and _OLD_RULE_FOR_NAMES in str(error):
+                    error.args = (f"{error} The node is too old for other names, which need a version after 1.5.",)
+                # Before the grant, only the fence of the program's process can fail, and it never holds again.
+                has_lost_place = error.type in (*(LEASE_ENDED if is_granted else LEASE_GONE), "lock-held")
+                if is_over or not (has_lost_place or (is_outage and outlasts_outage)):
                     raise
-                if not isinstance(error, UnavailableError):
+                if not is_outage:
                     self._lease = None
+                elif not has_warned:
+                    has_warned = True
+                    _log.warning("still waiting for the %s %s: %s", self._claim.kind, self.name, error)
                 time.sleep(_RETRY_DELAY)
         raise CancelledError
 
+    def _timed_out(self, refusal: ParleyError) -> LockTimeoutError:
+        how = f" as {in_words(refusal.held_as)}" if refusal.held_as and refusal.held_as != self._claim.kind else ""
+        error = LockTimeoutError(f"the {self._claim.kind} {self.name} is held by another client{how}")
+        error.status, error.type, error.held_as = refusal.status, refusal.type, refusal.held_as
+        return error
+
     def _ask(self, wait: float, cancelled: Callable[[], bool]) -> Reply:
-        claim = dict.fromkeys(self._OWNER_FIELDS, self._cluster.name)
+        claim = self._claim.fields(self._cluster.name)
         if self._lease is None:
             hold, headers = 0, {"Idempotency-Key": uuid.uuid4().hex}
             cancelled = after_grace(cancelled)
@@ -135,9 +153,11 @@ class Lock:
             # A request without any wait would not give up the place.
             claim |= {"lease": self._lease, "wait": f"{max(int(wait * 1000), 1)}ms"}
         headers |= {"Content-Type": "application/json", "Prefer": f"respond-async, wait={hold}"}
+        process, token = os.environ.get("PARLEY_PROCESS"), os.environ.get("PARLEY_TOKEN", "")
+        headers["Parley-Fence"] = self._claim.process_fence(process, token)
         # A round ends soon after its node goes silent, so that the next one renews the lease in time.
         timeout = 2 if hold else None
-        target, body = self._ROUTE + self.name, json.dumps(claim).encode()
+        target, body = self._claim.path, json.dumps(claim).encode()
         return self._cluster.send("POST", target, headers, body, hold=hold, timeout=timeout, cancelled=cancelled)
 
     def _renew(self, lease: str, fence: str, timeout: float, cancelled: Callable[[], bool]) -> None:
@@ -164,7 +184,7 @@ class Lock:
         self._ended.set()
         if self._lease is not None:
             self.lost.set()
-            _log.warning("lost the lock %s", self._FENCE_PREFIX + self.name)
+            _log.warning("lost the lock %s", self._claim.prefix + self.name)
             self._on_lost()
 
 

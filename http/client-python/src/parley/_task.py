@@ -10,6 +10,7 @@ from . import _fork
 from ._errors import UnavailableError
 from ._failover import Cluster
 from ._http import CancelledError
+from ._strict import strict
 
 _log = logging.getLogger("parley")
 
@@ -18,6 +19,7 @@ RETRY_DELAY_MAX = 30.0
 _START_TIMEOUT = 5.0
 
 
+@strict
 class Task:
     """A singleton, a periodic job, a registration or a list of instances. It runs on a thread until it is closed."""
 

@@ -4,12 +4,14 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
-from ._asyncio import synchronous
+from ._callbacks import synchronous
 from ._spellings import validate_by_rank
+from ._strict import strict
 
 _BEFORE_INDEX = r"(?<=[^.])(?=\[\d+\])"
 
 
+@strict
 class Values(Mapping[str, Any]):
     """A configuration by dotted names, such as `db.pool`. Its repr shows no values, because some are secrets."""
 
@@ -35,7 +37,7 @@ def converter(
     """Returns the function that turns a node's values, and the ranks of their layers, into a binding's value."""
     if validate is None:
         return lambda values, _: Values(values)
-    checked = synchronous(validate)
+    checked = synchronous(validate, "values")
     return lambda tree, ranks: validate_by_rank(checked, split_dots(tree, keep_dots), ranks)
 
 

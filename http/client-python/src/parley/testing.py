@@ -4,14 +4,16 @@ import json
 from collections.abc import Callable, Mapping
 from typing import Any, TypeVar
 
-from ._asyncio import synchronous
 from ._binding import Binding
+from ._callbacks import synchronous
 from ._errors import ConfigError
+from ._strict import strict
 from ._values import converter, flatten
 
 T = TypeVar("T")
 
 
+@strict
 class FakeBinding(Binding[T]):
     """A binding of given values, nested or named like `db.pool` or `db/pool`. It has the options of `bind`."""
 
@@ -28,7 +30,7 @@ class FakeBinding(Binding[T]):
     ) -> None:
         self.rejections = []
         self._convert, self._is_typed = converter(validate, keep_dots), validate is not None
-        self._on_change = synchronous(on_change) if on_change else None
+        self._on_change = synchronous(on_change, "value") if on_change else None
         self.set(values)
 
     def set(self, values: Mapping[str, Any]) -> None:
