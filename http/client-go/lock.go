@@ -56,14 +56,14 @@ func (c *Client) TrySharedLock(ctx context.Context, name string, ttl time.Durati
 	return c.acquire(ctx, lockRequest{kind: plainLock, name: name, shared: true}, ttl, false)
 }
 
-// Semaphore is like [Client.Lock], but takes some permits of a semaphore that has limit permits in all. The limit is at
-// most 1,000, and must be the same for all clients.
-func (c *Client) Semaphore(ctx context.Context, name string, permits, limit int, ttl time.Duration) (*Lock, error) {
+// Semaphore is like [Client.Lock], but takes some permits of a semaphore, usually one. The limit is the number of all
+// its permits. It is at most 1,000, and must be the same for all clients.
+func (c *Client) Semaphore(ctx context.Context, name string, limit, permits int, ttl time.Duration) (*Lock, error) {
 	return c.acquire(ctx, lockRequest{kind: semaphore, name: name, permits: permits, limit: limit}, ttl, true)
 }
 
 // TrySemaphore is like [Client.Semaphore], but fails like [Client.TryLock] instead of waiting.
-func (c *Client) TrySemaphore(ctx context.Context, name string, permits, limit int, ttl time.Duration) (*Lock, error) {
+func (c *Client) TrySemaphore(ctx context.Context, name string, limit, permits int, ttl time.Duration) (*Lock, error) {
 	return c.acquire(ctx, lockRequest{kind: semaphore, name: name, permits: permits, limit: limit}, ttl, false)
 }
 

@@ -119,7 +119,7 @@ func TestFreeLockTakesOneRequestAndItsReleaseAnother(t *testing.T) {
 	shared, err := client.TrySharedLock(ctx, "orders/7", time.Minute)
 	is(t, err, nil)
 	is(t, shared.Unlock(shared.Context()), nil)
-	permits, err := client.Semaphore(ctx, "a.b", 2, 3, time.Minute)
+	permits, err := client.Semaphore(ctx, "a.b", 3, 2, time.Minute)
 	is(t, err, nil)
 	is(t, permits.Unlock(ctx), nil)
 	equal(t, permits.fence(), "semaphore/a.b:42")

@@ -36,7 +36,7 @@ func (a *adapter) acquire(ctx context.Context, req request) (*parley.Lock, error
 	}
 	switch {
 	case req.Limit > 0:
-		return semaphore(ctx, req.Name, cmp.Or(req.Permits, 1), req.Limit, req.ttl())
+		return semaphore(ctx, req.Name, req.Limit, cmp.Or(req.Permits, 1), req.ttl())
 	case req.Shared:
 		return shared(ctx, req.Name, req.ttl())
 	}

@@ -73,7 +73,7 @@ func (a *adapter) viaLibrary(ctx context.Context, req request, value []byte) (er
 	case "shared-lock":
 		lock, err = a.client.SharedLock(ctx, req.Name, time.Minute)
 	case "semaphore":
-		lock, err = a.client.Semaphore(ctx, req.Name, 1, 2, time.Minute)
+		lock, err = a.client.Semaphore(ctx, req.Name, 2, 1, time.Minute)
 	default:
 		err = fmt.Errorf("unknown call %q", req.Call)
 	}
