@@ -11,6 +11,8 @@ const ROUND_SECONDS_MAX = 10;
 const WAIT_MAX = 300_000;
 const RETRY_DELAY = 200;
 const NEW_LEASE_AGE = 250;
+/** How a node of version 1.5 refuses a name such as `orders/7`. */
+const OLD_NAME_RULE = "1 to 128 letters, digits";
 const RELEASE_LIMITS = { timeout: 5000, attempt: 2500 };
 
 const checkTtl = (ttl = 15_000) => checkDuration("ttl", ttl, 3000, 86_400_000);
@@ -109,6 +111,9 @@ async function acquire(cluster, claim, { wait = 0, ttl }, signal) {
       if (performance.now() >= deadline || !(hasLeaseEnded || hasCode(error, "unavailable", "lock-held"))) {
         // An abandoned place would be granted the lock, and block the other waiters until its lease expires.
         await lease?.revoke();
+        if (hasCode(error, "malformed-path") && messageOf(error).includes(OLD_NAME_RULE)) {
+          /** @type {Error} */ (error).message += " The node is too old for other names.";
+        }
         throw error;
       }
       if (hasCode(error, "unavailable") && !hasWarned) {

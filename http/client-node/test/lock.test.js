@@ -112,6 +112,14 @@ describe("a lock", { concurrency: true }, () => {
     }
   });
 
+  it("says that a node of version 1.5 is too old for an ordinary name", async (t) => {
+    const node = await lockNode(t);
+    const refusal = problem(400, "malformed-path");
+    refusal.body.detail = "A name must be 1 to 128 letters, digits, dots, dashes and underscores.";
+    node.acquire = () => refusal;
+    await assert.rejects(clientOf(t, [node]).lock("orders/7"), { code: "malformed-path", message: /too old/ });
+  });
+
   it("carries the fence of its own process, and does not wait once that process has ended", async (t) => {
     const node = await lockNode(t);
     Object.assign(process.env, { PARLEY_PROCESS: "report", PARLEY_TOKEN: "5" });
