@@ -78,6 +78,7 @@ schemas:
     meant: The path or name that the author of a doubtful change probably meant
     request_id: The id under which the node logs the request
     node: The node that responded
+    held_as: "For lock-held, the other kind that holds the name: lock, semaphore, election or process"
   KeyItem:
     excerpt: The part of the value that matched the parameter contains
   KeyOrFolder:
@@ -198,17 +199,17 @@ schemas:
     value: The value that the leader publishes, up to 4,096 bytes
   StillQueued:
     lease: The lease that holds the place in the queue; renew it, and repeat the request with it
+    held_as: "The other kind that holds the name: lock, semaphore, election or process"
+    detail: Says in words which other kind holds the name
   Lock:
     name: The name of the lock or semaphore
     owner: The owner name that the client supplied
     mode: exclusive or shared
-    also_held_as: semaphore, if a semaphore of this name is held too and the caller may read it
   Permits:
     name: The name of the lock or semaphore
     owner: The owner name that the client supplied
     permits: The number of permits
     limit: The semaphore's total number of permits
-    also_held_as: lock, if a lock of this name is held too and the caller may read it
   Elected:
     name: The name of the election
     value: The value that the leader publishes
@@ -217,6 +218,7 @@ schemas:
     limit: The semaphore's total number of permits
     holders: The current holders
     waiting: The waiting clients, in queue order
+    held_as: "The other kind that holds the name: lock, semaphore, election or process"
   Holder:
     owner: The owner name that the client supplied
     mode: exclusive or shared
@@ -236,9 +238,11 @@ schemas:
     name: The name of the election
     leader: The leader, or null if there is none
     waiting: The waiting candidates, in queue order
+    held_as: "The other kind that holds the name: lock, semaphore, election or process"
   Leader:
     value: The value that the leader publishes
     since: When the leader was elected
+    returned: true if the singleton's function has returned, while its instance keeps the term
   GuardWish:
     prefix: Only holders of the lock may write keys with this prefix
   Guard:
@@ -764,6 +768,20 @@ schemas:
     next_run: When the next run of a cron job is due, or null if the job is stopped or runs only on request
     runs: The most recent runs of a cron process
     specification: What to run, and how
+    held_as: lock, semaphore or election, if the process cannot start because its name is held as that kind
+  Singleton:
+    name: The name of the process or election
+    kind: election for the singleton of a library; otherwise the kind of the process, whose other fields are present too
+    state: The state of the process; an election is running if an instance leads, and otherwise pending
+    node: The node that runs the process, or null
+    token: The fencing token of the instance or term, or null
+    started_at: When the instance started or the term began, or null
+    candidate: The instance that leads the election
+    returned: true if the singleton's function has returned, while its instance keeps the term
+    standby: The number of instances that wait for a term
+    held_as: "The other kind that holds the name: lock, semaphore, election or process"
+  SingletonPage:
+    items: The singletons, in the order of their names
   Instance:
     node: The node that runs the process, or null
     token: The fencing token of the process instance

@@ -106,6 +106,8 @@ elections:
     {id: watchElection, does: Stream leader changes, ask: /v1/elections/scheduler/watch, query: [read]}
   PUT /v1/elections/<name>/holders/<token>/value:
     {id: setLeaderValue, does: Change the value that the leader publishes, ask: /v1/elections/scheduler/holders/1/value, query: [timeout], body: {application/json: LeaderValue, "*/*": bytes}, example: {value: "http://b:8080"}, 200: Elected}
+  PUT /v1/elections/<name>/holders/<token>/returned:
+    {id: markReturned, does: Note that the leader's function has returned, ask: /v1/elections/scheduler/holders/1/returned, query: [timeout], 204: none}
   DELETE /v1/elections/<name>/holders/<token>:
     {id: resign, does: Resign as the leader, ask: /v1/elections/scheduler/holders/1, query: [timeout], 204: none}
 
@@ -228,8 +230,10 @@ processes:
     {id: getCalendar, does: Compute the due times of a schedule, ask: "/v1/calendar?schedule=@daily&zone=Europe/Berlin&from=1700000000", query: [schedule, zone, from, timeout], 200: Calendar}
   GET /v1/processes/<name>:
     {id: getProcess, does: Show a process, ask: /v1/processes/beat, query: [read], has status: true, 200: Process}
+  GET /v1/singletons:
+    {id: listSingletons, does: List the supervised singletons and those of the libraries, needs: "The list has the processes that the user may read with `read process`, and the elections with `read lock`.", query: [page, read], 200: SingletonPage}
   GET /v1/singletons/<name>:
-    {id: getSingleton, does: Show a process with one instance, ask: /v1/singletons/beat, query: [read], answer headers: [ETag], 200: Process}
+    {id: getSingleton, does: Show a supervised singleton or that of a library, needs: "A process needs `read process` on the name, and the singleton of a library needs `read lock`.", ask: /v1/singletons/beat, query: [read], answer headers: [ETag], 200: Singleton}
   GET /v1/processes/<name>/logs:
     {id: followProcessLogs, does: Stream the output of a process, ask: /v1/processes/beat/logs, query: [lines, follow, node, read]}
   POST /v1/processes/<name>:update:

@@ -180,7 +180,7 @@ answer headers:
 
 schemas:
   NumberOrText: integer or text
-  Problem: {type: text, title: text, status: integer, detail: text, (outcome): outcome, (field): text, (allow): text, (meant): text, request_id: text, node: text, "*": json}
+  Problem: {type: text, title: text, status: integer, detail: text, (outcome): outcome, (field): text, (allow): text, (meant): text, (held_as): text, request_id: text, node: text, "*": json}
 
   KeyItem: {key: text, (key_base64): text, (value): text, (value_base64): text, content_type: text, create_revision: integer, mod_revision: integer, version: integer, (lease): text, (excerpt): text}
   KeyOrFolder: {(key): text, (key_base64): text, (value): text, (value_base64): text, (content_type): text, (create_revision): integer, (mod_revision): integer, (version): integer, (lease): text, (excerpt): text, (prefix): text}
@@ -216,18 +216,18 @@ schemas:
   SemaphoreWish: {owner: text, (ttl): duration, (lease): text, (wait): duration, (permits): integer, limit: integer}
   Candidacy: {candidate: text, (ttl): duration, (lease): text, (wait): duration, (value): text, (value_base64): text}
   LeaderValue: {value: text}
-  StillQueued: {lease: text}
-  Lock: {name: text, owner: text, token: integer, lease: text, mode: lock mode, (also_held_as): text}
-  Permits: {name: text, owner: text, token: integer, lease: text, permits: integer, limit: integer, (also_held_as): text}
+  StillQueued: {lease: text, (held_as): text, (detail): text}
+  Lock: {name: text, owner: text, token: integer, lease: text, mode: lock mode}
+  Permits: {name: text, owner: text, token: integer, lease: text, permits: integer, limit: integer}
   Elected: {name: text, candidate: text, token: integer, lease: text, (value): text, (value_base64): text}
-  Holders: {name: text, (limit): integer, holders: [Holder], waiting: [Waiter]}
+  Holders: {name: text, (limit): integer, holders: [Holder], waiting: [Waiter], (held_as): text}
   Holder: {owner: text, token: integer, lease: text, (mode): lock mode, (permits): integer, (since): time}
   Waiter: {owner: text, (mode): lock mode, (permits): integer}
   LockPage: {revision: integer, items: [Holders], more: boolean, next: text or null, (filtered): boolean}
   GuardStored: {name: text, id: text, prefix: text, revision: integer}
   Candidate: {candidate: text}
-  Election: {name: text, leader: Leader or null, waiting: [Candidate]}
-  Leader: {candidate: text, token: integer, lease: text, (value): text, (value_base64): text, (since): time}
+  Election: {name: text, leader: Leader or null, waiting: [Candidate], (held_as): text}
+  Leader: {candidate: text, token: integer, lease: text, (value): text, (value_base64): text, (since): time, (returned): boolean}
   GuardWish: {prefix: text}
   Guard: {id: text, prefix: text}
   GuardList: {name: text, guards: [Guard], revision: integer}
@@ -331,7 +331,7 @@ schemas:
   Placement: {(strategy): text, (labels): [text]}
   Specification: {kind: text, (arguments): json, (restart): restart policy, (restart_intensity): RestartIntensity, (redundancy): NumberOrText, (placement): Placement, (hand_over): boolean, (start_timeout): duration, (stop_timeout): duration, (tags): [text], (metadata): {"*": text}}
   NamedSpecification: {name: text, kind: text, (wait_for): singleton wait, "*": json}
-  Process: {name: text, kind: text, state: text, node: text or null, token: integer or null, revision: integer, restarts: integer, started_at: time or null, last_failure: text or null, (instances): [Instance], (warning): text, (reason): text, (failures): integer, (unconfirmed_workers): [UnconfirmedWorker], (run_requested): boolean, (last_run): LastRun, (next_run): time or null, (runs): [Run], specification: Specification}
+  Process: {name: text, kind: text, state: text, node: text or null, token: integer or null, revision: integer, restarts: integer, started_at: time or null, last_failure: text or null, (instances): [Instance], (warning): text, (reason): text, (held_as): text, (failures): integer, (unconfirmed_workers): [UnconfirmedWorker], (run_requested): boolean, (last_run): LastRun, (next_run): time or null, (runs): [Run], specification: Specification}
   Instance: {node: text or null, token: integer, state: text, restarts: integer, started_at: time or null, last_failure: text or null}
   Run: {at: time, state: text, node: text, attempt: integer, missed: integer, (manual): boolean, result: text or null}
   UnconfirmedWorker: {token: integer, node: text, reason: text}
@@ -342,6 +342,8 @@ schemas:
   LibraryJob: {name: text, health: text, instance: text, (last_due_at): time, (next_due_at): time, (warning): text}
   Calendar: {now: integer, due: integer or null, next: integer}
   LibraryJobPage: {revision: integer, more: boolean, next: text or null, items: [LibraryJob], (filtered): boolean}
+  Singleton: {name: text, kind: text, state: text, node: text or null, token: integer or null, started_at: time or null, (candidate): text, (returned): boolean, (standby): integer, (held_as): text, "*": json}
+  SingletonPage: {revision: integer, more: boolean, next: text or null, items: [Singleton], (filtered): boolean}
   ProcessPage: {revision: integer, more: boolean, next: text or null, items: [Process], (filtered): boolean}
   Migration: {(node): text}
 

@@ -7,9 +7,11 @@ import dev.parley.store.command.PlacementCommand.WithdrawInstance;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.MapView;
 import dev.parley.store.storage.StateView;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.JobStatus;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
+import dev.parley.store.view.NameClaims;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
 import java.util.ArrayList;
@@ -32,6 +34,8 @@ public final class PlacementPlanner {
     static final int MOVES_MAX = 16;
 
     private final long epoch;
+    private final MapView view;
+    private final int formatLevel;
     private final int commandsMax;
     private final Map<String, LiveMember> there = new HashMap<>();
     private final Set<String> draining;
@@ -43,9 +47,12 @@ public final class PlacementPlanner {
     private int moving;
     private int lost;
     private boolean deferred;
+    private boolean awaitsNames;
 
     private PlacementPlanner(long epoch, MapView view, Set<String> draining, int commandsMax) {
         this.epoch = epoch;
+        this.view = view;
+        this.formatLevel = ClusterState.formatLevel(view);
         this.commandsMax = commandsMax;
         this.draining = draining;
         LiveMembers.all(view).forEach(liveMember -> there.put(liveMember.node(), liveMember));
@@ -57,9 +64,14 @@ public final class PlacementPlanner {
      * @param moves instances that are on the move, with those that are to be and those whose node is gone
      * @param complete whether nothing is left that had to wait for its turn
      * @param candidates what is to be done about recent failures, when the {@link RetrySchedule} says so
+     * @param awaitsNames whether a process is held up by a lock, a semaphore or an election of its name
      */
     record Plan(
-            List<PlacementCommand> commands, int moves, boolean complete, List<RetrySchedule.Candidate> candidates) {}
+            List<PlacementCommand> commands,
+            int moves,
+            boolean complete,
+            List<RetrySchedule.Candidate> candidates,
+            boolean awaitsNames) {}
 
     /** Everything besides its own entry that decides whether a process needs a command. */
     private record PlanPremises(Map<String, LiveMember> members, Set<String> draining) {}
@@ -82,7 +94,8 @@ public final class PlacementPlanner {
                 List.copyOf(commands.subList(0, Math.min(commands.size(), commandsMax))),
                 placing.moving + placing.lost,
                 complete,
-                List.copyOf(placing.candidates));
+                List.copyOf(placing.candidates),
+                placing.awaitsNames);
     }
 
     private void countAndForget(ProcessEntry entry) {
@@ -135,6 +148,11 @@ public final class PlacementPlanner {
         }
         List<String> homes = homes(process, ring);
         List<String> wanted = process.specification().isSingleton() ? List.of(choice(process, ring)) : homes;
+        if (isHeldUp(process, held, wanted.size())) {
+            awaitsNames = true;
+            unsettled.add(process.name());
+            return;
+        }
         for (Placement placement : held) {
             if (placement.isOf(process) && isToMove(placement, homes, wanted)) {
                 withdraw(placement);
@@ -155,6 +173,11 @@ public final class PlacementPlanner {
                 free--;
             }
         }
+    }
+
+    private boolean isHeldUp(Process process, List<Placement> held, int wanted) {
+        return (held.size() < wanted || held.stream().anyMatch(Placement::awaitsRetry))
+                && NameClaims.obstacleTo(view, process, held, formatLevel).isPresent();
     }
 
     private PlaceInstance placeOn(Process process, String node, String home) {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,6 +41,10 @@ public final class Placer implements AutoCloseable {
     private static final Duration CHECK_MEMBERS_EVERY = Duration.ofMillis(100);
 
     private static final Duration PLAN_AT_LEAST_EVERY = Duration.ofSeconds(3);
+
+    /** The release of a lock changes no process, so a plan that waits for one is made again this often. */
+    private static final Duration CHECK_NAMES_EVERY = Duration.ofMillis(500);
+
     private static final Duration NAP = Duration.ofMillis(10);
     private static final Duration ASKED_WITHIN = Duration.ofSeconds(5);
     private static final int COMMANDS_MAX = 128;
@@ -58,6 +63,7 @@ public final class Placer implements AutoCloseable {
     private List<LiveMember> members = List.of();
     private long membersIndex = -1;
     private long nextPlanNanos;
+    private OptionalLong checkNamesAtNanos = OptionalLong.empty();
     private boolean redistributing;
     private volatile boolean closed;
 
@@ -137,10 +143,13 @@ public final class Placer implements AutoCloseable {
         }
         Set<String> drained = draining.apply(members);
         var now = new Looked(epoch, members, drained);
-        if (looked.equals(Optional.of(now)) && !missed.getAndSet(false) && !retries.isRoundDue(nanos.getAsLong())) {
+        if (looked.equals(Optional.of(now)) && !missed.getAndSet(false) && !isPlanDue()) {
             return;
         }
         PlacementPlanner.Plan plan = PlacementPlanner.decide(view, worklist, epoch, drained, COMMANDS_MAX);
+        checkNamesAtNanos = plan.awaitsNames()
+                ? OptionalLong.of(nanos.getAsLong() + CHECK_NAMES_EVERY.toNanos())
+                : OptionalLong.empty();
         List<PlacementCommand> commands = new ArrayList<>(plan.commands());
         commands.addAll(retries.due(plan.candidates(), nanos.getAsLong()));
         if (plan.commands().isEmpty() && plan.moves() == 0) {
@@ -164,6 +173,11 @@ public final class Placer implements AutoCloseable {
                 underWay.decrementAndGet();
             });
         }
+    }
+
+    private boolean isPlanDue() {
+        long now = nanos.getAsLong();
+        return retries.isRoundDue(now) || checkNamesAtNanos.stream().anyMatch(due -> now - due >= 0);
     }
 
     /** Returns when it places nothing any more. May be called twice. */

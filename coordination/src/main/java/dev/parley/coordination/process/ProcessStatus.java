@@ -1,10 +1,13 @@
 package dev.parley.coordination.process;
 
 import dev.parley.store.command.ProcessSpecification;
+import dev.parley.store.data.LockName;
 import dev.parley.store.data.MapView;
+import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.JobStatus;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
+import dev.parley.store.view.NameClaims;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
@@ -25,7 +28,8 @@ import java.util.stream.Collectors;
  * @param state of all its instances together
  * @param owner the instance that answers for it; never one on a node that is known to be gone
  * @param revision that last changed the process or its instances
- * @param pendingReason why too few nodes can run the process
+ * @param pendingReason why an instance cannot be placed
+ * @param heldAs the kind of lock that holds the name, if the process waits for it
  * @param unconfirmedWorkers the replaced workers of a service that may still be running
  * @param job the summary of the runs, if the process is a cron job
  */
@@ -36,6 +40,7 @@ public record ProcessStatus(
         List<Instance> instances,
         long revision,
         Optional<String> pendingReason,
+        Optional<LockName.Kind> heldAs,
         List<Workers.Worker> unconfirmedWorkers,
         Optional<JobStatus> job) {
     /** What of several instances names the whole, the first that any of them has. */
@@ -122,13 +127,22 @@ public record ProcessStatus(
                 .findFirst();
         long revision = Processes.revision(process, placements);
         State state = stateOf(process, instances);
+        boolean needsPlace =
+                state == State.PENDING || (process.run() && placements.stream().anyMatch(Placement::awaitsRetry));
+        Optional<LockName.Kind> heldAs = needsPlace
+                ? NameClaims.obstacleTo(view, process, placements, ClusterState.formatLevel(view))
+                : Optional.empty();
+        Optional<String> reason = heldAs.map(
+                        kind -> "the process cannot start while the " + kind.text() + " " + process.name() + " is held")
+                .or(() -> state == State.PENDING ? Requirements.whyPending(view, process) : Optional.empty());
         return new ProcessStatus(
                 process,
                 state,
                 owner,
                 instances,
                 revision,
-                state == State.PENDING ? Requirements.whyPending(view, process) : Optional.empty(),
+                reason,
+                heldAs,
                 unconfirmedWorkers,
                 JobStatus.isJob(process) ? Optional.of(jobs.apply(process.name())) : Optional.empty());
     }

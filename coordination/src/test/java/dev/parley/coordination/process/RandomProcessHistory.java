@@ -4,6 +4,7 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.JobCommand;
 import dev.parley.store.command.LivenessCommand;
+import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.PlacementCommand;
 import dev.parley.store.command.PlacementCommand.ReportInstance.Report;
@@ -14,11 +15,14 @@ import dev.parley.store.command.RestartPolicy;
 import dev.parley.store.command.WorkerCommand;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.LockName;
 import dev.parley.store.view.ClusterState;
 import dev.parley.store.view.LiveMembers;
+import dev.parley.store.view.Locks;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Workers;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +65,8 @@ final class RandomProcessHistory {
             cluster.submit(new Command.Compact(Math.max(1, ClusterState.revision(cluster.state()))));
         } else if (choice < 53) {
             writeKeys(random.nextInt(100));
+        } else if (choice < 60) {
+            toggleLock(new LockName(LockName.Kind.LOCK, name));
         } else {
             Processes.placements(cluster.state(), name).forEach(this::report);
         }
@@ -101,6 +107,14 @@ final class RandomProcessHistory {
         long memberEpoch = LiveMembers.find(cluster.state(), node).orElseThrow().memberEpoch();
         cluster.submit(new PlacementCommand.AnnounceAbilities(node, memberEpoch, List.of("kind:k", "kind:cron")));
         cluster.lead("n1");
+    }
+
+    private void toggleLock(LockName name) {
+        var lease = new Command.LeaseChoice.Own(Duration.ofHours(1));
+        cluster.submit(Locks.find(cluster.state(), name)
+                .flatMap(lock -> lock.holders().stream().findFirst())
+                .<Command>map(holder -> new LockCommand.Release(name, holder.token()))
+                .orElseGet(() -> new LockCommand.Acquire(name, "owner", lease, 1, 1, Bytes.EMPTY, true)));
     }
 
     private void writeKeys(int count) {

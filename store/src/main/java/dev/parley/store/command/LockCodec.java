@@ -9,6 +9,7 @@ import dev.parley.store.data.Lock.Holder;
 import dev.parley.store.data.Lock.Waiter;
 import dev.parley.store.data.LockName;
 import dev.parley.store.data.Malformed;
+import dev.parley.store.data.RecordTail;
 import java.util.List;
 
 /** Commands about locks and their outcomes as bytes. Kinds 35 to 49 are theirs, in either. */
@@ -21,6 +22,7 @@ final class LockCodec {
     private static final int SET_CANDIDATE_VALUE = 38;
     private static final int PUT_GUARD = 39;
     private static final int DELETE_GUARD = 40;
+    private static final int MARK_RETURNED = 41;
 
     private static final int GRANTED = 35;
     private static final int QUEUED = 36;
@@ -59,6 +61,10 @@ final class LockCodec {
                 set.lock().writeTo(out.u8(SET_CANDIDATE_VALUE));
                 out.i64(set.token()).shortBytes(set.value().unsafeArray());
             }
+            case LockCommand.MarkReturned mark -> {
+                mark.lock().writeTo(out.u8(MARK_RETURNED));
+                out.i64(mark.token());
+            }
             case LockCommand.PutGuard put ->
                 out.u8(PUT_GUARD)
                         .text(put.lock())
@@ -83,6 +89,7 @@ final class LockCodec {
             case ABANDON -> new LockCommand.Abandon(LockName.read(in), in.i64(), in.text(), in.i64(), in.flag());
             case RELEASE -> new LockCommand.Release(LockName.read(in), in.i64());
             case SET_CANDIDATE_VALUE -> new LockCommand.SetCandidateValue(LockName.read(in), in.i64(), in.shortBytes());
+            case MARK_RETURNED -> new LockCommand.MarkReturned(LockName.read(in), in.i64());
             case PUT_GUARD -> new LockCommand.PutGuard(in.text(), in.text(), in.shortBytes());
             case DELETE_GUARD -> new LockCommand.DeleteGuard(in.text(), in.text());
             default -> throw new Malformed("unknown command type " + kind);
@@ -101,7 +108,8 @@ final class LockCodec {
                 queued.waiter().writeTo(out);
             }
             case Outcome.LockReleased released -> out.u8(RELEASED).i64(released.revision());
-            case Outcome.LockAbandoned givenUp -> writeQueue(out.u8(GIVEN_UP), givenUp.holders(), givenUp.waiting());
+            case Outcome.LockAbandoned givenUp ->
+                RecordTail.write(writeQueue(out.u8(GIVEN_UP), givenUp.holders(), givenUp.waiting()), givenUp);
             case Outcome.GuardStored stored ->
                 out.u8(GUARD_STORED).i64(stored.revision()).flag(stored.created());
         }
@@ -109,7 +117,8 @@ final class LockCodec {
 
     static void write(BinaryWriter out, LockRefused refused) {
         switch (refused) {
-            case Outcome.LockHeld held -> writeQueue(out.u8(HELD), held.holders(), held.waiting());
+            case Outcome.LockHeld held ->
+                RecordTail.write(writeQueue(out.u8(HELD), held.holders(), held.waiting()), held);
             case Outcome.NotHolder not -> {
                 not.lock().writeTo(out.u8(NOT_HOLDER));
                 out.i64(not.token());
@@ -130,9 +139,9 @@ final class LockCodec {
             case GRANTED -> new Outcome.LockGranted(LockName.read(in), Holder.read(in), in.flag());
             case QUEUED -> new Outcome.LockQueued(LockName.read(in), Waiter.read(in));
             case RELEASED -> new Outcome.LockReleased(in.i64());
-            case GIVEN_UP -> new Outcome.LockAbandoned(readHolders(in), readWaiters(in));
+            case GIVEN_UP -> RecordTail.read(in, new Outcome.LockAbandoned(readHolders(in), readWaiters(in), ""));
             case GUARD_STORED -> new Outcome.GuardStored(in.i64(), in.flag());
-            case HELD -> new Outcome.LockHeld(readHolders(in), readWaiters(in));
+            case HELD -> RecordTail.read(in, new Outcome.LockHeld(readHolders(in), readWaiters(in), ""));
             case NOT_HOLDER -> new Outcome.NotHolder(LockName.read(in), in.i64());
             case LIMIT_DIFFERS -> new Outcome.LimitDiffers(LockName.read(in), in.i32());
             case GUARDED -> new Outcome.Guarded(in.text(), in.shortBytes());
@@ -141,11 +150,12 @@ final class LockCodec {
         };
     }
 
-    private static void writeQueue(BinaryWriter out, List<Holder> holders, List<Waiter> waiting) {
+    private static BinaryWriter writeQueue(BinaryWriter out, List<Holder> holders, List<Waiter> waiting) {
         out.i32(holders.size());
         holders.forEach(holder -> holder.writeTo(out));
         out.i32(waiting.size());
         waiting.forEach(waiter -> waiter.writeTo(out));
+        return out;
     }
 
     private static List<Holder> readHolders(BinaryReader in) {

@@ -97,6 +97,14 @@ public sealed interface LockCommand extends Command.ClientCommand {
         }
     }
 
+    /** Notes that the function of the singleton with this token has returned, while its term goes on. */
+    record MarkReturned(LockName lock, long token) implements LockCommand {
+        @Override
+        public int sinceLevel() {
+            return EntryCodec.LEVEL_OF_ONE_HOLDER;
+        }
+    }
+
     /** From now on writes below {@code prefix} need a fence of this lock. */
     record PutGuard(String lock, String id, Bytes prefix) implements LockCommand {
         public PutGuard {

@@ -108,10 +108,13 @@ public sealed interface Outcome {
 
     record LockReleased(long revision) implements LockDone {}
 
-    /** The request does not wait any more, and has nothing. At most {@link Limits#CLAIMS_TOLD_MAX} of each. */
-    record LockAbandoned(List<Lock.Holder> holders, List<Lock.Waiter> waiting) implements LockDone {
-        public static LockAbandoned by(Lock lock) {
-            return new LockAbandoned(told(lock.holders()), told(lock.waiters()));
+    /** The request does not wait any more, and has nothing. The rest is as in {@link LockHeld}. */
+    record LockAbandoned(
+            List<Lock.Holder> holders,
+            List<Lock.Waiter> waiting,
+            @Tagged(tag = 1, level = 28) String heldAs) implements LockDone {
+        public static LockAbandoned by(Lock lock, String heldAs) {
+            return new LockAbandoned(told(lock.holders()), told(lock.waiters()), heldAs);
         }
     }
 
@@ -119,10 +122,17 @@ public sealed interface Outcome {
 
     sealed interface LockRefused extends Refused {}
 
-    /** By whom, and who waits: at most {@link Limits#CLAIMS_TOLD_MAX} of each. */
-    record LockHeld(List<Lock.Holder> holders, List<Lock.Waiter> waiting) implements LockRefused {
-        public static LockHeld by(Lock lock) {
-            return new LockHeld(told(lock.holders()), told(lock.waiters()));
+    /**
+     * By whom, and who waits: at most {@link Limits#CLAIMS_TOLD_MAX} of each, all of the kind that was asked for.
+     *
+     * @param heldAs the other kind that holds the name; empty if there is none
+     */
+    record LockHeld(
+            List<Lock.Holder> holders,
+            List<Lock.Waiter> waiting,
+            @Tagged(tag = 1, level = 28) String heldAs) implements LockRefused {
+        public static LockHeld by(Lock lock, String heldAs) {
+            return new LockHeld(told(lock.holders()), told(lock.waiters()), heldAs);
         }
     }
 

@@ -59,7 +59,7 @@ public record Lock(int limit, List<Holder> holders, List<Waiter> waiters) {
         }
     }
 
-    /** @param ask the request that waits; another request of the same owner and lease takes the place over */
+    /** @param ask the {@linkplain Asks request} that waits; another request of the same owner and lease takes the place over */
     public record Waiter(long ask, Claim claim) {
         public void writeTo(BinaryWriter out) {
             claim.writeTo(out.i64(ask));
@@ -78,19 +78,18 @@ public record Lock(int limit, List<Holder> holders, List<Waiter> waiters) {
         return holders.isEmpty() && waiters.isEmpty();
     }
 
-    private int free() {
+    /** How many permits nobody holds. */
+    public int free() {
         return limit
                 - holders.stream().mapToInt(holder -> holder.claim().permits()).sum();
     }
 
-    /** Whether it can be had at once. */
-    public boolean isFreeFor(int permits) {
-        return waiters.isEmpty() && permits <= free();
-    }
-
-    /** The one to be served now. */
-    public Optional<Waiter> next() {
-        return waiters.stream().findFirst().filter(first -> first.claim().permits() <= free());
+    /** The waiter whose turn it is. */
+    public Optional<Waiter> first() {
+        return waiters.stream()
+                .filter(waiter -> Asks.isExempt(waiter.ask()))
+                .findFirst()
+                .or(() -> waiters.stream().findFirst());
     }
 
     public Optional<Holder> holder(long token) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A lock, a semaphore or an election by its name; those of different kinds have nothing to do with each other. */
+/** A lock, a semaphore or an election by its name; a name is held as one kind at a time. */
 public record LockName(Kind kind, String name) {
     public static final String RULE = "A name must be 1 to 128 characters of UTF-8 without control characters, must not"
             + " begin or end with white space, and must not be . or .. alone.";

@@ -49,7 +49,9 @@ import java.util.HexFormat;
  *   lock/ kind name             who holds and who waits, see {@link Locks}
  *   claim/ lease grant-key      the lease holds it or waits for it
  *   candidate/ grant-key        value of a candidate that waits
- *   asks                        8 requests that ever waited for a lock
+ *   asks                        8 the last turn that was given out, see {@link Asks}
+ *   process-turn/ name          8 the turn of a process among those who wait for its name, see {@link dev.parley.store.view.ProcessClaim}
+ *   returned/ kind name         8 the token of the election's leader, if its function has returned
  *   guards                      8 count of guards
  *   pending                     8 each: the proposals that are not decided, oldest first
  *   votes/ proposal             votes on one of them
@@ -165,6 +167,7 @@ public final class SystemKeys {
     public static final Bytes GAPS = Bytes.utf8("gap/");
     public static final Bytes OPEN = Bytes.utf8("open/");
     public static final Bytes ASKS = Bytes.utf8("asks");
+    public static final Bytes PROCESS_TURNS = Bytes.utf8("process-turn/");
     public static final Bytes CONFIG_ACK_COUNT = Bytes.utf8("config-acks");
     public static final Bytes CONFIG_ACKS = Bytes.utf8("config-ack/");
     public static final Bytes GUARD_COUNT = Bytes.utf8("guards");
@@ -228,6 +231,7 @@ public final class SystemKeys {
     private static final Bytes LOCK = Bytes.utf8("lock/");
     private static final Bytes CLAIM = Bytes.utf8("claim/");
     private static final Bytes CANDIDATE = Bytes.utf8("candidate/");
+    private static final Bytes RETURNED = Bytes.utf8("returned/");
     private static final Bytes ANSWER = Bytes.utf8("answer/");
     private static final Bytes ANSWERED = Bytes.utf8("answered/");
 
@@ -325,7 +329,11 @@ public final class SystemKeys {
     }
 
     public static Bytes lock(LockName name) {
-        return named(LOCK, name.toString());
+        return lock(name.kind(), name.name());
+    }
+
+    public static Bytes lock(LockName.Kind kind, String name) {
+        return named(LOCK, kind.text() + "/" + name);
     }
 
     /** Prefix of the cells of all locks of a kind. */
@@ -344,6 +352,14 @@ public final class SystemKeys {
 
     public static Bytes candidate(LockName name, Lock.Claim claim) {
         return appended(CANDIDATE, name.grantKey(claim.lease(), claim.owner()).bytes());
+    }
+
+    public static Bytes returned(LockName name) {
+        return named(RETURNED, name.toString());
+    }
+
+    public static Bytes processTurn(String process) {
+        return named(PROCESS_TURNS, process);
     }
 
     public static Bytes compared(long proposal) {

@@ -123,6 +123,11 @@ final class BatchContext {
         return formatLevel() >= EntryCodec.LEVEL_OF_APP_CONFIG;
     }
 
+    /** Whether a name is held as one kind at a time. */
+    boolean hasOneHolder() {
+        return formatLevel() >= EntryCodec.LEVEL_OF_ONE_HOLDER;
+    }
+
     boolean hasApplicationSchemas() {
         return formatLevel() >= EntryCodec.LEVEL_OF_APPLICATION_SCHEMAS;
     }

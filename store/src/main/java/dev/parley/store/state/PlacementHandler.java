@@ -10,12 +10,14 @@ import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
+import dev.parley.store.data.LockName;
 import dev.parley.store.data.RevisionRecord.Change;
 import dev.parley.store.data.SystemKeys;
 import dev.parley.store.view.ClusterEvents.Field;
 import dev.parley.store.view.Leadership;
 import dev.parley.store.view.LiveMembers;
 import dev.parley.store.view.LiveMembers.LiveMember;
+import dev.parley.store.view.NameClaims;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
 import dev.parley.store.view.Processes.Process;
@@ -46,10 +48,12 @@ final class PlacementHandler {
             case PlacementCommand.WithdrawInstance withdraw ->
                 Leadership.refusal(run.map(), withdraw.epoch()).orElseGet(() -> withdraw(run, withdraw));
             case PlacementCommand.ForgetInstance forget ->
-                Leadership.refusal(run.map(), forget.epoch()).orElseGet(() -> forget(run, forget));
+                Leadership.refusal(run.map(), forget.epoch())
+                        .orElseGet(() -> ProcessTurns.around(run, forget.name(), () -> forget(run, forget)));
             case PlacementCommand.NoteRedistribution note ->
                 Leadership.refusal(run.map(), note.epoch()).orElseGet(() -> note(run, note));
-            case PlacementCommand.ReportInstance report -> report(run, report);
+            case PlacementCommand.ReportInstance report ->
+                ProcessTurns.around(run, report.name(), () -> report(run, report));
         };
     }
 
@@ -73,6 +77,10 @@ final class PlacementHandler {
         boolean full = instances != ProcessSpecification.EVERY_NODE && placements.size() >= instances;
         if (full || placements.stream().anyMatch(placement -> placement.node().equals(place.node()))) {
             return new Outcome.Superseded("process " + place.name() + " has its places");
+        }
+        Optional<LockName.Kind> holder = NameClaims.obstacleTo(run.map(), process.get(), placements, run.formatLevel());
+        if (holder.isPresent()) {
+            return new Outcome.Superseded("the " + holder.get().text() + " " + place.name() + " is held");
         }
         failed.ifPresent(replaced -> remove(run, replaced));
         long token = run.nextRevision();

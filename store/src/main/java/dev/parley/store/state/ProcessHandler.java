@@ -37,10 +37,14 @@ final class ProcessHandler {
     /** @param precondition on the revision that a process shows, {@link Processes#revision} */
     static Outcome decide(BatchContext run, Submission submission, ProcessCommand command, Precondition precondition) {
         return switch (command) {
-            case ProcessCommand.PutProcess put -> put(run, submission, put, precondition);
-            case ProcessCommand.UpdateProcess update -> update(run, submission, update, precondition);
-            case ProcessCommand.DeleteProcess delete -> delete(run, submission, delete.name(), precondition);
-            case ProcessCommand.SteerProcess steer -> steer(run, submission, steer, precondition);
+            case ProcessCommand.PutProcess put ->
+                ProcessTurns.around(run, put.name(), () -> put(run, submission, put, precondition));
+            case ProcessCommand.UpdateProcess update ->
+                ProcessTurns.around(run, update.name(), () -> update(run, submission, update, precondition));
+            case ProcessCommand.DeleteProcess delete ->
+                ProcessTurns.around(run, delete.name(), () -> delete(run, submission, delete.name(), precondition));
+            case ProcessCommand.SteerProcess steer ->
+                ProcessTurns.around(run, steer.name(), () -> steer(run, submission, steer, precondition));
             case ProcessCommand.PutRecord put -> putRecord(run, submission, put);
         };
     }
@@ -149,6 +153,8 @@ final class ProcessHandler {
         putCause(run, name, submission.correlation());
         if (placements.stream().allMatch(each -> each.stage().isOver())) {
             event(run, "process_stopped", "", name);
+        } else {
+            ProcessTurns.keep(run, name);
         }
         forgetCause(run, name);
         return new Outcome.ProcessDeleted(run.revision());
@@ -258,10 +264,7 @@ final class ProcessHandler {
     // -- records --------------------------------------------------------------------------------------------------
 
     static Outcome putRecord(BatchContext run, Submission submission, ProcessCommand.PutRecord put) {
-        boolean own = submission.fences().stream()
-                .anyMatch(fence ->
-                        fence.kind().equals(Processes.FENCE) && fence.name().equals(put.name()));
-        if (!own) {
+        if (!Processes.hasFence(submission.fences(), put.name())) {
             return new Outcome.Fenced(new Submission.Fence(Processes.FENCE, put.name(), 0));
         }
         Key key = Processes.recordKey(put.name(), put.id());
@@ -328,11 +331,12 @@ final class ProcessHandler {
         }
     }
 
-    /** When nothing is left of it that could make an event. */
+    /** When nothing is left of it that could make an event or hold its name. */
     static void forgetCause(BatchContext run, String name) {
         if (Processes.find(run.map(), name).isEmpty()
                 && Processes.placements(run.map(), name).isEmpty()) {
             run.map().removeCell(SystemKeys.cause(name));
+            ProcessTurns.forget(run, name);
         }
     }
 

@@ -69,6 +69,7 @@ public final class RestoreCleanup {
             SystemKeys.PLACEMENT_OWNERS,
             SystemKeys.RESTARTS,
             SystemKeys.CAUSES,
+            SystemKeys.PROCESS_TURNS,
             SystemKeys.EVENT_RING,
             SystemKeys.EVENTS,
             SystemKeys.LOGINS);

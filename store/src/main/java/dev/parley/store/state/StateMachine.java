@@ -207,7 +207,7 @@ public final class StateMachine {
             case Command.Restore restore -> RestoreHandler.restore(run, author, restore);
             case LedgerCommand ledger -> LedgerHandler.decide(run, author, ledger);
             case Command.Compact compact -> CompactionHandler.compact(run, compact);
-            case LockCommand lock -> LockHandler.decide(run, author, lock);
+            case LockCommand lock -> LockHandler.decide(run, submission, lock);
             case ConfigCommand config -> ConfigHandler.decide(run, submission, config, precondition);
             case RolloutCommand rollout -> RolloutHandler.decide(run, submission, rollout);
             case ProtectionCommand protection -> ProtectionHandler.decide(run, author, protection);

@@ -218,6 +218,7 @@ public record CommandNeeds(MapView view, long revision, String user) {
             case LockCommand.Abandon abandon -> ofLock(abandon.lock(), Optional.of(abandon.lease()));
             case LockCommand.Release release -> ofLock(release.lock(), leaseOf(release.lock(), release.token()));
             case LockCommand.SetCandidateValue set -> ofLock(set.lock(), leaseOf(set.lock(), set.token()));
+            case LockCommand.MarkReturned mark -> ofLock(mark.lock(), leaseOf(mark.lock(), mark.token()));
             case LockCommand.PutGuard put -> {
                 List<Need> needs = new ArrayList<>(ofGuard(put.lock(), put.id()));
                 needs.add(write(KeyRange.prefix(put.prefix())));

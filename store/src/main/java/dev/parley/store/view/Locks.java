@@ -38,7 +38,12 @@ public final class Locks {
 
     /** Empty when nobody holds it or waits for it. */
     public static Optional<Lock> find(MapView view, LockName name) {
-        return view.cell(SystemKeys.lock(name)).map(Locks::decode);
+        return find(view, name.kind(), name.name());
+    }
+
+    /** Spares a request the validation of its name for each other kind. */
+    static Optional<Lock> find(MapView view, LockName.Kind kind, String name) {
+        return view.cell(SystemKeys.lock(kind, name)).map(Locks::decode);
     }
 
     private static Lock decode(Bytes content) {
@@ -98,6 +103,12 @@ public final class Locks {
                     return holders(in).stream().anyMatch(holder -> holder.token() == fence.token());
                 })
                 .orElse(false);
+    }
+
+    /** Whether this leader has said that its function has returned. */
+    public static boolean hasReturned(MapView view, LockName name, Holder leader) {
+        return name.kind() == LockName.Kind.ELECTION
+                && SystemKeys.number(view, SystemKeys.returned(name), 0) == leader.token();
     }
 
     /** The first fence that is not held. */
@@ -217,7 +228,11 @@ public final class Locks {
      */
     public static Lock removeClaim(
             StateMap map, LockName name, Lock lock, Claim claim, long revision, List<Change> changes) {
-        if (lock.holder(claim.lease(), claim.owner()).isPresent()) {
+        Optional<Holder> holder = lock.holder(claim.lease(), claim.owner());
+        if (holder.isPresent()) {
+            if (hasReturned(map, name, holder.get())) {
+                map.removeCell(SystemKeys.returned(name));
+            }
             Key key = name.grantKey(claim.lease(), claim.owner());
             map.put(Keyspace.LOCK, key, new Tombstone(revision));
             changes.add(new Change(Keyspace.LOCK, key));

@@ -2,6 +2,7 @@ package dev.parley.store.view;
 
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.ProcessSpecification;
+import dev.parley.store.command.Submission;
 import dev.parley.store.data.BinaryReader;
 import dev.parley.store.data.BinaryWriter;
 import dev.parley.store.data.Bounds;
@@ -284,6 +285,12 @@ public final class Processes {
                         .anyMatch(placement -> placement.fencingToken() == token
                                 && placement.isOf(process.get())
                                 && placement.isActive(view));
+    }
+
+    /** Whether one of the fences names this process. */
+    public static boolean hasFence(List<Submission.Fence> fences, String name) {
+        return fences.stream()
+                .anyMatch(fence -> fence.kind().equals(FENCE) && fence.name().equals(name));
     }
 
     /** What the last instance handed over, as it was; empty when there is nothing, or it is damaged. */

@@ -207,6 +207,10 @@ final class CommandTour {
         run(new LockCommand.Abandon(name, other, "w0", ask, false));
         run(new LockCommand.SetCandidateValue(name, token, JSON));
         bulk(new LockCommand.Release(name, token));
+        var election = new LockName(LockName.Kind.ELECTION, "leader");
+        var campaign = new LockCommand.Acquire(election, "first", new LeaseChoice.Own(HOUR), 1, 1, JSON, false);
+        run(new LockCommand.MarkReturned(
+                election, ((Outcome.LockGranted) run(campaign)).holder().token()));
         bulk(new LeaderCommand.ExpireLease(
                 epoch, other, Leases.find(script.map, other).orElseThrow().keepalives()));
         run(new LockCommand.PutGuard("pool", "guard", Bytes.utf8("pool/")));

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.store.Tier;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
+import dev.parley.store.command.EntryCodec;
+import dev.parley.store.command.LeaderCommand;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
@@ -40,6 +42,7 @@ final class LockModelTest {
     private static final List<LockName> NAMES = List.of(
             new LockName(LockName.Kind.LOCK, "a"),
             new LockName(LockName.Kind.SEMAPHORE, "a"),
+            new LockName(LockName.Kind.ELECTION, "a"),
             new LockName(LockName.Kind.ELECTION, "b"));
 
     private final Set<Class<?>> outcomesSeen = new HashSet<>();
@@ -76,17 +79,26 @@ final class LockModelTest {
         private final StateScript script = new StateScript();
         private final NaiveLocks model = new NaiveLocks();
         private final Map<LockName, Long> newestToken = new HashMap<>();
-        private long asks;
+        private final List<Long> asks = new ArrayList<>(List.of(0L));
+        private final long epoch;
+        private final int upgradeAt;
 
         Run(int seed) {
             random = new SplittableRandom(seed);
-            if (seed % 4 > 0) { // entries of every level are replayed, so some seeds stay at the first one
-                script.leadAtNewestLevel();
+            epoch = script.leadUpgraded();
+            // Entries of every level are replayed, so some seeds stay at the first one, and some are upgraded halfway.
+            if (seed % 4 > 0) {
+                script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.LEVEL_OF_ONE_HOLDER - 1));
             }
+            upgradeAt = List.of(COMMANDS, COMMANDS / 2, 0, 0).get(seed % 4);
         }
 
         void play() {
             for (int i = 0; i < COMMANDS; i++) {
+                if (i == upgradeAt) {
+                    script.run(new LeaderCommand.RaiseFormatLevel(epoch, EntryCodec.FORMAT_LEVEL));
+                    model.oneHolder = true;
+                }
                 Command command = command();
                 Outcome expected = model.run(command);
                 Outcome outcome = script.run(command);
@@ -94,7 +106,7 @@ final class LockModelTest {
                 assertEquals(model.revision, script.revision(), command::toString);
                 outcomesSeen.add(outcome.getClass());
                 if (outcome instanceof Outcome.LockQueued queued) {
-                    asks = queued.waiter().ask();
+                    asks.add(queued.waiter().ask());
                 }
                 NAMES.forEach(this::compare);
                 compareLeases();
@@ -165,10 +177,20 @@ final class LockModelTest {
                 case 0 -> new LeaseCommand.GrantLease(TTL);
                 case 1 -> new LeaseCommand.RevokeLease(lease());
                 case 2, 3, 4 -> new LockCommand.Release(name, token(name));
-                case 5 ->
-                    new LockCommand.Abandon(name, lease(), owner(), random.nextLong(asks + 1), random.nextBoolean());
+                case 5 -> abandon(name);
                 default -> acquire(name);
             };
+        }
+
+        private Command abandon(LockName name) {
+            List<Lock.Waiter> waiters = model.waiters(name);
+            if (waiters.isEmpty() || random.nextBoolean()) {
+                long ask = asks.get(random.nextInt(asks.size()));
+                return new LockCommand.Abandon(name, lease(), owner(), ask, random.nextBoolean());
+            }
+            Lock.Waiter waiter = waiters.get(random.nextInt(waiters.size()));
+            return new LockCommand.Abandon(
+                    name, waiter.claim().lease(), waiter.claim().owner(), waiter.ask(), false);
         }
 
         private Command acquire(LockName name) {

@@ -4,15 +4,20 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.LeaseCommand;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.data.Asks;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Lock.Claim;
 import dev.parley.store.data.Lock.Holder;
 import dev.parley.store.data.Lock.Waiter;
 import dev.parley.store.data.LockName;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What locks should do, in the plainest words: one list of everybody who ever asked and did not leave, in the order in
@@ -35,6 +40,9 @@ final class NaiveLocks {
     /** Leases that exist, and whether they were made for one claim. */
     final Map<Long, Boolean> leases = new TreeMap<>();
 
+    /** Whether a name is held as one kind at a time. */
+    boolean oneHolder;
+
     long revision;
     private long asks;
 
@@ -42,7 +50,7 @@ final class NaiveLocks {
         return entries.stream()
                 .filter(entry -> entry.lock().equals(name) && !entry.waits())
                 .map(entry -> new Holder(entry.token(), entry.ask(), entry.claim(), entry.value()))
-                .sorted(java.util.Comparator.comparingLong(Holder::token))
+                .sorted(Comparator.comparingLong(Holder::token))
                 .toList();
     }
 
@@ -57,6 +65,22 @@ final class NaiveLocks {
         return holders(name).stream()
                 .mapToInt(holder -> holder.claim().permits())
                 .sum();
+    }
+
+    private Stream<Entry> rivals(LockName name) {
+        return entries.stream()
+                .filter(entry -> oneHolder
+                        ? entry.lock().name().equals(name.name())
+                        : entry.lock().equals(name));
+    }
+
+    private String heldAs(LockName name) {
+        return rivals(name)
+                .filter(entry -> !entry.waits() && !entry.lock().equals(name))
+                .map(entry -> entry.lock().kind())
+                .min(Comparator.naturalOrder())
+                .map(LockName.Kind::text)
+                .orElse("");
     }
 
     Outcome run(Command command) {
@@ -85,8 +109,14 @@ final class NaiveLocks {
             return new Outcome.LeaseUnknown(lease);
         }
         long ended = ++revision;
+        // A lease holds and awaits its claims in the order of their names.
+        List<LockName> freed = entries.stream()
+                .filter(entry -> entry.claim().lease() == lease)
+                .map(Entry::lock)
+                .sorted(Comparator.comparing(LockName::toString))
+                .toList();
         entries.removeIf(entry -> entry.claim().lease() == lease);
-        serve();
+        freed.forEach(this::serve);
         return new Outcome.LeaseEnded(ended, 0);
     }
 
@@ -111,7 +141,9 @@ final class NaiveLocks {
             }
         }
         Claim claim = new Claim(lease, acquire.owner(), acquire.permits());
-        boolean free = waiters(name).isEmpty() && taken(name) + acquire.permits() <= limit;
+        boolean free = rivals(name).noneMatch(Entry::waits)
+                && heldAs(name).isEmpty()
+                && taken(name) + acquire.permits() <= limit;
         if (!free && !acquire.queue()) {
             return held(name);
         }
@@ -138,13 +170,14 @@ final class NaiveLocks {
             Holder holder = new Holder(taken.token(), 0, taken.claim(), taken.value());
             return new Outcome.LockGranted(acquire.lock(), holder, false);
         }
-        Entry renewed = new Entry(entry.lock(), entry.claim(), entry.limit(), ++asks, 0, entry.value());
+        long ask = oneHolder ? Asks.successor(entry.ask(), false) : ++asks;
+        Entry renewed = new Entry(entry.lock(), entry.claim(), entry.limit(), ask, 0, entry.value());
         entries.set(entries.indexOf(entry), renewed);
-        return new Outcome.LockQueued(acquire.lock(), new Waiter(asks, entry.claim()));
+        return new Outcome.LockQueued(acquire.lock(), new Waiter(ask, entry.claim()));
     }
 
     private Outcome held(LockName name) {
-        return new Outcome.LockHeld(holders(name), waiters(name));
+        return new Outcome.LockHeld(holders(name), waiters(name), heldAs(name));
     }
 
     private Outcome abandon(LockCommand.Abandon abandon) {
@@ -162,7 +195,7 @@ final class NaiveLocks {
                                 true);
             }
         }
-        return new Outcome.LockAbandoned(holders(abandon.lock()), waiters(abandon.lock()));
+        return new Outcome.LockAbandoned(holders(abandon.lock()), waiters(abandon.lock()), heldAs(abandon.lock()));
     }
 
     private Outcome release(Entry entry) {
@@ -176,29 +209,27 @@ final class NaiveLocks {
         }
         revision += leaseEnds || !entry.waits() ? 1 : 0;
         long released = revision;
-        serve();
+        serve(entry.lock());
         return new Outcome.LockReleased(released);
     }
 
-    /** Locks in the order of their names: a lease holds and awaits its claims in that order. */
-    private void serve() {
-        entries.stream()
-                .map(Entry::lock)
-                .distinct()
-                .sorted(java.util.Comparator.comparing(LockName::toString))
-                .forEach(this::serve);
+    private void serve(LockName name) {
+        for (Optional<Entry> first = firstWaiter(name); first.isPresent(); first = firstWaiter(name)) {
+            Entry entry = first.get();
+            if (!heldAs(entry.lock()).isEmpty()
+                    || taken(entry.lock()) + entry.claim().permits() > entry.limit()) {
+                return;
+            }
+            entries.set(
+                    entries.indexOf(entry),
+                    new Entry(entry.lock(), entry.claim(), entry.limit(), entry.ask(), ++revision, entry.value()));
+        }
     }
 
-    private void serve(LockName name) {
-        for (Entry entry : List.copyOf(entries)) {
-            if (entry.lock().equals(name) && entry.waits()) {
-                if (taken(name) + entry.claim().permits() > entry.limit()) {
-                    return;
-                }
-                entries.set(
-                        entries.indexOf(entry),
-                        new Entry(name, entry.claim(), entry.limit(), entry.ask(), ++revision, entry.value()));
-            }
-        }
+    /** A place that was taken over before the upgrade competes with other kinds as of that takeover. */
+    private Optional<Entry> firstWaiter(LockName name) {
+        Map<LockName, Entry> heads = new HashMap<>();
+        rivals(name).filter(Entry::waits).forEach(entry -> heads.putIfAbsent(entry.lock(), entry));
+        return heads.values().stream().min(Comparator.comparingLong(entry -> Asks.turn(entry.ask())));
     }
 }

@@ -181,7 +181,7 @@ final class TypedCommandTest {
                     semaphore --help                            | 64 | unknown command semaphore; a semaphore is a lock with --limit, see: parley lock --help
                     get a                                       | 64 | unknown command get; did you mean kv get?
                     watch a                                     | 64 | unknown command watch; did you mean kv watch?
-                    singleton ls                                | 64 | unknown command singleton; singletons and cron jobs are processes, see: parley process --help
+                    singleton ls                                | 64 | unknown command singleton; for supervised singletons and cron jobs, see parley process --help; for those of the libraries, run: parley election list
                     set_cluster_wide a 1                        | 64 | unknown command set_cluster_wide; to change a setting on all nodes, run: parley config set
                     help consistency                            | 64 | unknown command consistency; the suite is a separate program; in a checkout, run: ./parley consistency --help
                     whoami                                      | 64 | unknown command whoami; to see your user name, run: parley access show

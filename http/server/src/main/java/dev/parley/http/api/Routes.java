@@ -93,6 +93,7 @@ import dev.parley.http.api.process.LibraryJobResource;
 import dev.parley.http.api.process.ProcessBatch;
 import dev.parley.http.api.process.ProcessLogs;
 import dev.parley.http.api.process.ProcessResource;
+import dev.parley.http.api.process.SingletonResource;
 import dev.parley.http.api.read.ConfigClients;
 import dev.parley.http.api.read.PeerReads;
 import dev.parley.http.api.review.ConfigProtectionResource;
@@ -140,12 +141,14 @@ public final class Routes implements Protocol {
         LongSupplier nanos = node.environment().nanos();
         PeerHttp peers = new PeerHttp(config.tls());
         BooleanSupplier stopping = watches::isStopping;
-        LockResource locks = new LockResource(nanos, stopping, access::isRevoked);
+        LockResource locks = new LockResource(nanos, stopping, access::isRevoked, access::fenceOfToken);
         UnaryOperator<Problem> explained = problem ->
                 problem.type() == ProblemType.DISK_FULL ? DiskReport.explained(problem, node.facts()) : problem;
         MemberStates members = new MemberStates(
                 config.node(), replica, node.facts(), board, gossip.chat().health());
         ProcessWait processWait = new ProcessWait(replica, nanos, stopping);
+        var processes = new ProcessResource(
+                node.processes(), processWait, node.environment().epochMillis());
         LongPoll longPoll = new LongPoll(replica, nanos, stopping);
         WatchService watching = new WatchService(
                 replica,
@@ -241,8 +244,8 @@ public final class Routes implements Protocol {
                         nanos,
                         stopping,
                         node.internal().secret()),
-                new ProcessResource(
-                        node.processes(), processWait, node.environment().epochMillis()),
+                processes,
+                new SingletonResource(processes, node.environment().epochMillis()),
                 new LibraryJobResource(),
                 new CalendarResource(node.environment().epochMillis()),
                 new HoldingsResource(gossip.groups(), node.environment().epochMillis()),

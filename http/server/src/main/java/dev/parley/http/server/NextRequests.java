@@ -27,7 +27,7 @@ final class NextRequests {
                     "\\S+ /v1/(singletons?|crons?|jobs)\\b.*|POST /v1/processes",
                     "Singletons and jobs are processes: POST /v1/singletons or PUT /v1/processes/<name> registers one,"
                             + " GET /v1/processes lists them, POST /v1/processes/<name>:stop stops one, and"
-                            + " DELETE /v1/processes/<name> deletes it."),
+                            + " DELETE /v1/processes/<name> deletes it. GET /v1/singletons also lists those of the libraries."),
             new Guess(
                     "(PUT|POST) /v1/kv|\\S+ (/v[12])?/(keys?|get|set)(/.*)?|\\S+ /v2/kv(/.*)?",
                     "PUT /v1/kv/<key> stores the request's body as a value, GET /v1/kv/<key> reads it, and"

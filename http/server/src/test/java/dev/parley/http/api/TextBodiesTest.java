@@ -77,7 +77,7 @@ class TextBodiesTest {
         POST | /v1/chat/rooms/text/messages | {"text":"§"}                                              | /text
         POST | /v1/ledgers/text/entries     | {"key":"k","value":"v","metadata":{"t":"§"}}              | /metadata/t
         POST | /v1/elections/text           | {"candidate":"§","ttl":"1h"}                              | /candidate
-        POST | /v1/locks/text               | {"owner":"§","ttl":"1h"}                                  | /owner
+        POST | /v1/locks/text-lock          | {"owner":"§","ttl":"1h"}                                  | /owner
         POST | /v1/leases                   | {"ttl":"§"}                                               | /ttl
         """)
     void everyResourceReadsTheSameTextsAndRefusesTheSame(String method, String path, String body, String field) {

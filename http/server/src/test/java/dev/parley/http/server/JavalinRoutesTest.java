@@ -174,7 +174,7 @@ class JavalinRoutesTest {
     @ParameterizedTest
     @ValueSource(strings = {"PATCH", "BEFORE", "BEFORE_MATCHED", "get"})
     void anUnsupportedMethodIsRefusedWithTheSupportedOnes(String method) {
-        HttpReply reply = server.send(method, "/v1/singletons", "");
+        HttpReply reply = server.send(method, "/v1/processes:batch", "");
 
         assertEquals(405, reply.status(), reply::toString);
         assertEquals(Optional.of("POST, OPTIONS"), reply.header("Allow"));

@@ -53,7 +53,7 @@ final class NextRequestsTest {
         GET    | /kv/a                        | 404 | Did you mean /v1/kv/a?
         GET    | /v1/members/                 | 404 | Did you mean /v1/members?
         POST   | /v1/lock/a                   | 404 | Did you mean /v1/locks/a?
-        GET    | /v1/singletons               | 405 | GET /v1/processes
+        PUT    | /v1/singletons               | 405 | GET /v1/processes
         DELETE | /v1/singletons/a             | 405 | DELETE /v1/processes/<name>
         POST   | /v1/singletons/a:stop        | 404 | POST /v1/processes/<name>:stop
         GET    | /v1/singletons/a/logs        | 404 | /v1/processes

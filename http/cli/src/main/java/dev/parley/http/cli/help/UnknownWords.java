@@ -188,7 +188,7 @@ public final class UnknownWords {
         return Optional.ofNullable(
                 switch (line) {
                     case "singleton", "singletons", "cron", "job", "jobs" ->
-                        "singletons and cron jobs are processes, see: parley process --help";
+                        "for supervised singletons and cron jobs, see parley process --help; for those of the libraries, run: parley election list";
                     case "whoami" -> "to see your user name, run: parley access show";
                     case "passwd", "password", "user passwd", "user password" -> SET_PASSWORD;
                     case "set_cluster_wide", "set-cluster-wide" ->

@@ -29,8 +29,7 @@ public final class GuardedRunCommand extends AskingCommand implements IExitCodeG
     @Option(
             names = "--limit",
             paramLabel = "<count>",
-            description = "Use a semaphore instead of a lock, so that this many programs can run at once. A lock of"
-                    + " the same name does not exclude them.")
+            description = "Use a semaphore instead of a lock, so that this many programs can run at once.")
     @Nullable
     Long limit;
 
@@ -63,7 +62,6 @@ public final class GuardedRunCommand extends AskingCommand implements IExitCodeG
     public void run() {
         Duration gracePeriod = LeaseKeeper.duration("--stop-timeout", stopTimeout);
         HeldGrant grant = acquisition.hold(endpoint, terminal, name, limit);
-        LockAcquisition.overlapWarning(grant.json()).ifPresent(this::note);
         try {
             exitCode = new LockedJob(name, grant, gracePeriod, terminal).run(program);
         } catch (IOException notStarted) {

@@ -14,7 +14,6 @@ import dev.parley.http.cli.shared.terminal.HostName;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -71,15 +70,6 @@ public final class LockAcquisition {
 
     HeldGrant hold(Endpoint endpoint, Terminal terminal, Claim claim) {
         return new HeldGrant(terminal, acquire(endpoint, terminal, claim, "", LockWaiter::hold), ttl());
-    }
-
-    /** Warns if the node has granted a lock beside a held semaphore of the same name, or the reverse. */
-    static Optional<String> overlapWarning(JsonNode grant) {
-        String name = grant.path("name").asString("");
-        return grant.optional("also_held_as")
-                .map(kind ->
-                        "warning: the " + kind.asString("") + " " + name + " is held too; a lock and a semaphore do"
-                                + " not exclude each other, so pass --limit to all clients of " + name + " or to none");
     }
 
     /** @param kind lock, semaphore or election */

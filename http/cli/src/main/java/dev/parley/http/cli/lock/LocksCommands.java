@@ -162,7 +162,6 @@ public final class LocksCommands {
         @Override
         public void run() {
             JsonNode grant = acquisition.lock(endpoint, terminal, name, limit, lease);
-            LockAcquisition.overlapWarning(grant).ifPresent(this::note);
             print(grant, grant.path("token").asString(""));
         }
     }

@@ -98,23 +98,24 @@ final class LeaseAndLockCommandsTest {
         assertEquals(1, printed("locks list --semaphore").lines().count());
     }
 
-    private static String warnings(String line) {
-        CommandRun command = run(line);
-        command.output();
-        return command.errors();
+    @Test
+    void aLockAndASemaphoreOfOneNameExcludeEachOther() {
+        server.node().useNewestFormat();
+        String lock = printed("locks acquire both");
+        assertEquals(ExitCode.FAILED, run("lock both --limit 1 --wait 0s true").exitCode());
+        printed("lock both-not --limit 1 true");
+        printed("locks release both " + lock);
+
+        printed("lock both --limit 1 --wait 0s true");
     }
 
     @Test
-    void aLockAndASemaphoreOfOneNameWarnOfEachOther() {
-        String lock = printed("locks acquire both");
-        assertTrue(warnings("lock both --limit 1 true").startsWith("warning: the lock both is held too"));
-        assertEquals("", warnings("lock both-not --limit 1 true"));
-        printed("locks release both " + lock);
+    void theElectionShowsThatTheLeadersFunctionHasReturned() {
+        server.node().useNewestFormat();
+        String token = printed("election campaign returning a:80 --candidate a --lease " + printed("lease grant 1h"));
+        server.put("/v1/elections/returning/holders/" + token + "/returned", "");
 
-        String permit = printed("locks acquire both --limit 2");
-        assertEquals("", warnings("lock both --limit 2 true"));
-        assertTrue(warnings("locks acquire both").startsWith("warning: the semaphore both is held too"));
-        printed("locks release both --semaphore " + permit);
+        assertTrue(printed("election show returning").lines().anyMatch(line -> line.matches(".*returned\\W+true")));
     }
 
     @ParameterizedTest

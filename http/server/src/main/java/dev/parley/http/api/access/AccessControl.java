@@ -24,6 +24,7 @@ import dev.parley.http.oidc.ProviderClient;
 import dev.parley.store.access.Need;
 import dev.parley.store.access.Permission;
 import dev.parley.store.command.Submission;
+import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.data.Claimant;
 import dev.parley.store.data.CountedLimit;
 import dev.parley.store.replica.Replica;
@@ -322,6 +323,11 @@ public final class AccessControl implements Caller.Judge, AutoCloseable {
         return Authenticator.isBasic(authorization)
                 ? "Basic authentication failed: the password is neither the user's password nor a valid token."
                 : "The token has expired, was revoked, or does not belong to this cluster.";
+    }
+
+    /** The fence of the instance whose token this header carries, whether or not access control is enforced. */
+    public Optional<Fence> fenceOfToken(String authorization) {
+        return authenticator.processTokenIn(authorization).map(ProcessToken::fence);
     }
 
     /** Whether this is basic authentication that neither names a user with a password nor carries a valid token. */

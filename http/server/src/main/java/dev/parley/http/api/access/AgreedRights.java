@@ -3,7 +3,6 @@ package dev.parley.http.api.access;
 import dev.parley.store.access.Rights;
 import dev.parley.store.access.UserBinding;
 import dev.parley.store.command.Submission;
-import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.data.KeyRange;
 import dev.parley.store.data.Keyspace;
 import dev.parley.store.replica.Replica;
@@ -320,8 +319,7 @@ final class AgreedRights implements AutoCloseable {
 
     /** The user as whom an instance acts, while that instance may run. */
     Optional<String> userOf(ProcessToken token) {
-        Fence placement = new Fence("process", token.process(), token.placement());
-        return look((view, revision) -> Locks.isHeld(view, placement)
+        return look((view, revision) -> Locks.isHeld(view, token.fence())
                 ? InstanceUsers.of(view, token.process(), token.placement())
                 : Optional.empty());
     }

@@ -160,10 +160,11 @@ final class Authenticator {
 
     private Optional<Proof> ofToken(String authorization) {
         Optional<Proof> ofUser = ofUsersToken(authorization);
-        return ofUser.isPresent()
-                ? ofUser
-                : secrets.withAnySecret(sign -> ProcessToken.parse(tokenIn(authorization), sign))
-                        .flatMap(this::ofProcess);
+        return ofUser.isPresent() ? ofUser : processTokenIn(authorization).flatMap(this::ofProcess);
+    }
+
+    Optional<ProcessToken> processTokenIn(String authorization) {
+        return secrets.withAnySecret(sign -> ProcessToken.parse(tokenIn(authorization), sign));
     }
 
     private static String tokenIn(String authorization) {

@@ -1,6 +1,8 @@
 package dev.parley.http.api.access;
 
 import dev.parley.http.message.Numbers;
+import dev.parley.store.command.Submission.Fence;
+import dev.parley.store.view.Processes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;
@@ -17,6 +19,10 @@ public record ProcessToken(String process, long placement) {
     public String text(UnaryOperator<String> sign) {
         String content = PREFIX + process + "." + placement;
         return content + "." + sign.apply(content);
+    }
+
+    Fence fence() {
+        return new Fence(Processes.FENCE, process, placement);
     }
 
     /** Empty when it is none, or was not made by the cluster. */

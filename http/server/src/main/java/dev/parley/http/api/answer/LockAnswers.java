@@ -14,8 +14,11 @@ import dev.parley.store.data.Lock.Claim;
 import dev.parley.store.data.Lock.Holder;
 import dev.parley.store.data.Lock.Waiter;
 import dev.parley.store.data.LockName;
+import dev.parley.store.data.MapView;
+import dev.parley.store.view.Locks;
+import dev.parley.store.view.NameClaims;
+import dev.parley.store.view.Processes;
 import java.util.List;
-import java.util.Optional;
 
 /** How clients see locks, semaphores, elections and guards: the answers to commands about them, for {@link Outcomes}, and their JSON. */
 public final class LockAnswers {
@@ -24,25 +27,21 @@ public final class LockAnswers {
     /** @param revision of the store after the command */
     static Answer answer(Outcome.LockDone done, long revision, Command command) {
         return switch (done) {
-            case Outcome.LockGranted granted -> granted(granted, revision, command, Optional.empty());
+            case Outcome.LockGranted granted -> granted(granted, revision, command);
             case Outcome.LockReleased(long at) -> Answer.of(204).revision(at);
             case Outcome.GuardStored(long at, boolean created) -> guard((LockCommand.PutGuard) command, at, created);
-            case Outcome.LockAbandoned(List<Holder> holders, List<Waiter> waiting) ->
-                throw held(kindOf(command), holders, waiting).header(Answer.REVISION, revision);
+            case Outcome.LockAbandoned(List<Holder> holders, List<Waiter> waiting, String heldAs) ->
+                throw held(kindOf(command), holders, waiting, heldAs).header(Answer.REVISION, revision);
             case Outcome.LockQueued queued -> throw new IllegalStateException("a queued request was answered");
         };
     }
 
-    /**
-     * @param revision of the store after the command, or when the grant was seen
-     * @param alsoHeldAs the other kind of lock that is held under the same name
-     */
-    public static Answer granted(
-            Outcome.LockGranted granted, long revision, Command command, Optional<LockName.Kind> alsoHeldAs) {
+    /** @param revision of the store after the command, or when the grant was seen */
+    private static Answer granted(Outcome.LockGranted granted, long revision, Command command) {
         LockName name = granted.lock();
         Holder holder = granted.holder();
         int limit = command instanceof LockCommand.Acquire acquire ? acquire.limit() : 1;
-        Answer answer = Answer.json(granted.fresh() ? 201 : 200, grant(name, holder, limit, alsoHeldAs))
+        Answer answer = Answer.json(granted.fresh() ? 201 : 200, grant(name, holder, limit))
                 .revision(granted.fresh() ? holder.token() : revision);
         return granted.fresh()
                 ? answer.header(
@@ -66,8 +65,8 @@ public final class LockAnswers {
 
     static Problem problem(Outcome.LockRefused refused, Command command) {
         return switch (refused) {
-            case Outcome.LockHeld(List<Holder> holders, List<Waiter> waiting) ->
-                held(kindOf(command), holders, waiting);
+            case Outcome.LockHeld(List<Holder> holders, List<Waiter> waiting, String heldAs) ->
+                held(kindOf(command), holders, waiting, heldAs);
             case Outcome.NotHolder(LockName lock, long token) ->
                 Problem.of(
                         ProblemType.NOT_HOLDER,
@@ -98,9 +97,33 @@ public final class LockAnswers {
                 .with(json -> json.name("lock").text(guarded.lock()));
     }
 
-    private static Problem held(LockName.Kind kind, List<Holder> holders, List<Waiter> waiting) {
-        return Problem.of(ProblemType.LOCK_HELD, "Another client holds the lock or is ahead in the queue.")
-                .with(json -> queue(json, kind, holders, waiting));
+    private static Problem held(LockName.Kind kind, List<Holder> holders, List<Waiter> waiting, String heldAs) {
+        String detail = heldAs.isEmpty() ? "Another client holds the lock or is ahead in the queue." : inWords(heldAs);
+        return Problem.of(ProblemType.LOCK_HELD, detail).with(json -> {
+            queue(json, kind, holders, waiting);
+            heldAs(json, heldAs);
+        });
+    }
+
+    /** @param heldAs the other kind that holds the name; empty if there is none */
+    public static Answer stillQueued(long lease, String heldAs) {
+        JsonWriter json = new JsonWriter(64);
+        json.object().name("lease").text(Long.toString(lease));
+        if (!heldAs.isEmpty()) {
+            heldAs(json, heldAs);
+            json.name("detail").text(inWords(heldAs));
+        }
+        return Answer.json(202, json.end());
+    }
+
+    private static String inWords(String heldAs) {
+        String holder =
+                switch (heldAs) {
+                    case "election" -> "an election, for example by a library's singleton or job";
+                    case Processes.FENCE -> "a process, until that process is stopped or removed";
+                    default -> "a " + heldAs;
+                };
+        return "The name is held as " + holder + ". A name is held as only one kind at a time.";
     }
 
     private static LockName.Kind kindOf(Command command) {
@@ -110,14 +133,13 @@ public final class LockAnswers {
     // -- as JSON --------------------------------------------------------------------------------------------------
 
     /** @param limit permits of the semaphore */
-    private static JsonWriter grant(LockName name, Holder holder, int limit, Optional<LockName.Kind> alsoHeldAs) {
+    private static JsonWriter grant(LockName name, Holder holder, int limit) {
         JsonWriter json = new JsonWriter(256);
         json.object().name("name").text(name.name());
         fields(json, name.kind(), holder);
         if (name.kind() == LockName.Kind.SEMAPHORE) {
             json.name("limit").number(limit);
         }
-        alsoHeldAs.ifPresent(kind -> json.name("also_held_as").text(kind.text()));
         return json.end();
     }
 
@@ -131,6 +153,24 @@ public final class LockAnswers {
         }
         json.endArray();
         waiting(json, kind, waiting);
+    }
+
+    /** Writes {@code held_as} if another kind holds the name. */
+    public static void heldAs(JsonWriter json, MapView view, LockName name) {
+        heldAs(json, NameClaims.around(view, name).heldAs(name.kind(), false));
+    }
+
+    private static void heldAs(JsonWriter json, String kind) {
+        if (!kind.isEmpty()) {
+            json.name("held_as").text(kind);
+        }
+    }
+
+    /** Writes {@code returned} if the holder is a leader whose function has returned. */
+    public static void returned(JsonWriter json, MapView view, LockName name, Holder holder) {
+        if (Locks.hasReturned(view, name, holder)) {
+            json.name("returned").bool(true);
+        }
     }
 
     public static void waiting(JsonWriter json, LockName.Kind kind, List<Waiter> waiting) {

@@ -56,6 +56,14 @@ public final class ProcessAnswers {
                 "The kind of the process " + name + " cannot be changed. Delete the process, and register it again.");
     }
 
+    public static Problem onlyElection(String name) {
+        return Problem.of(
+                ProblemType.NO_SUCH_PROCESS,
+                "There is no process " + name
+                        + ", but there is an election of that name, such as a library's singleton."
+                        + " See parley election show " + name + " or GET /v1/singletons/" + name + ".");
+    }
+
     public static Problem noSuchProcess(String name) {
         return Problem.of(ProblemType.NO_SUCH_PROCESS, "There is no process " + name + ".");
     }

@@ -111,6 +111,16 @@ public record WriteHeaders(
         return List.copyOf(fences);
     }
 
+    /** The same with one more fence, if it is new and there is room for it. */
+    public WriteHeaders withFence(Submission.Fence fence) {
+        if (fences.contains(fence) || fences.size() == Limits.FENCES_PER_COMMAND_MAX) {
+            return this;
+        }
+        List<Submission.Fence> more = new ArrayList<>(fences);
+        more.add(fence);
+        return new WriteHeaders(author, comment, idempotencyKey, List.copyOf(more));
+    }
+
     /** The refusal of a request that would otherwise take effect although its fence may be false. */
     public static Problem fenceRefused() {
         return Problem.header(

@@ -23,6 +23,7 @@ import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Limits;
 import dev.parley.store.data.Lock;
 import dev.parley.store.data.LockName;
+import dev.parley.store.data.MapView;
 import dev.parley.store.data.TextEncoding;
 import dev.parley.store.view.Locks;
 import io.javalin.http.Context;
@@ -63,7 +64,12 @@ public final class ElectionResource implements Resource {
                                 "/v1/elections/<name>/holders/<token>/value",
                                 RouteRights.named(AccessKind.LOCK),
                                 AuditClass.DATA)
-                        .put("set the leader's value in the election <name>", this::setValue));
+                        .put("set the leader's value in the election <name>", this::setValue),
+                Route.replicated(
+                                "/v1/elections/<name>/holders/<token>/returned",
+                                RouteRights.named(AccessKind.LOCK),
+                                AuditClass.DATA)
+                        .put("mark the leader's function as returned in the election <name>", this::markReturned));
     }
 
     private Answer get(Context ctx) {
@@ -74,13 +80,15 @@ public final class ElectionResource implements Resource {
             Optional<Lock> election = Locks.find(read.view(), name);
             JsonWriter json = new JsonWriter(512);
             json.object().name("name").text(name.name());
-            leader(json, election.flatMap(lock -> lock.holders().stream().findFirst()));
+            leader(json, read.view(), name, election.flatMap(lock -> lock.holders().stream()
+                    .findFirst()));
             LockAnswers.waiting(json, KIND, election.map(Lock::waiters).orElse(List.of()));
+            LockAnswers.heldAs(json, read.view(), name);
             return read.mark(Answer.json(200, json.end()));
         }
     }
 
-    static void leader(JsonWriter json, Optional<Lock.Holder> leader) {
+    static void leader(JsonWriter json, MapView view, LockName name, Optional<Lock.Holder> leader) {
         json.name("leader");
         if (leader.isEmpty()) {
             json.nothing();
@@ -88,6 +96,7 @@ public final class ElectionResource implements Resource {
         }
         json.object();
         LockAnswers.fields(json, KIND, leader.get());
+        LockAnswers.returned(json, view, name, leader.get());
         json.end();
     }
 
@@ -98,6 +107,19 @@ public final class ElectionResource implements Resource {
             return read.mark(Answer.of(200))
                     .events(new ElectionStream(request.replica(), ambient.nanos(), watches::isStopping, name));
         }
+    }
+
+    private Answer markReturned(Context ctx) {
+        ApiRequest request = ApiRequest.of(ctx);
+        LockName name = LockResource.name(KIND, ctx.pathParam("name"));
+        Duration timeout = request.onlyTimeout();
+        WriteHeaders companions = WriteHeaders.of(request);
+        Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
+        if (content.size() > 0) {
+            JsonObject.read(request, content, body -> body.only(List.of()));
+        }
+        Command command = new LockCommand.MarkReturned(name, LockResource.token(ctx.pathParam("token")));
+        return companions.write(request.replica(), command, request, content, timeout);
     }
 
     /** The body is the value; an object whose only field is {@code value} or {@code value_base64} carries it. */

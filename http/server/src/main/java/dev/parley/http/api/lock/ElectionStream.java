@@ -75,7 +75,7 @@ final class ElectionStream implements Answer.Stream {
         shown = Optional.of(now);
         writer.event("", Long.toString(revision), json -> {
             json.object().name("revision").number(revision);
-            ElectionResource.leader(json, now.stream().findFirst());
+            ElectionResource.leader(json, view, name, now.stream().findFirst());
             LockAnswers.waiting(
                     json, name.kind(), Locks.find(view, name).map(Lock::waiters).orElse(List.of()));
             json.end();

@@ -88,15 +88,14 @@ public final class LockListResource implements Resource {
             }
             if (name.kind() == LockName.Kind.ELECTION) {
                 json.name("leader");
-                lock.holders().stream()
-                        .findFirst()
-                        .ifPresentOrElse(leader -> holder(name.kind(), leader), json::nothing);
+                lock.holders().stream().findFirst().ifPresentOrElse(leader -> holder(name, leader), json::nothing);
             } else {
                 json.name("holders").array();
-                lock.holders().forEach(holder -> holder(name.kind(), holder));
+                lock.holders().forEach(holder -> holder(name, holder));
                 json.endArray();
             }
             LockAnswers.waiting(json, name.kind(), lock.waiters());
+            LockAnswers.heldAs(json, view, name);
             json.end();
             last = name.name();
             count++;
@@ -104,9 +103,10 @@ public final class LockListResource implements Resource {
         }
 
         /** The token is the revision of the grant, which tells the time until it is compacted. */
-        private void holder(LockName.Kind kind, Lock.Holder holder) {
+        private void holder(LockName name, Lock.Holder holder) {
             json.object();
-            LockAnswers.fields(json, kind, holder);
+            LockAnswers.fields(json, name.kind(), holder);
+            LockAnswers.returned(json, view, name, holder);
             view.revision(holder.token()).ifPresent(grant -> json.name("since").text(Times.format(grant.atMillis())));
             json.end();
         }

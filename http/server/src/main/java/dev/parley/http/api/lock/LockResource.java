@@ -28,6 +28,8 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
+import dev.parley.store.command.Submission.Fence;
+import dev.parley.store.data.Asks;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Lock;
 import dev.parley.store.data.LockName;
@@ -35,12 +37,14 @@ import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.storage.StoreFailure;
 import dev.parley.store.view.Locks;
+import dev.parley.store.view.NameClaims;
 import io.javalin.http.Context;
 import java.io.EOFException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -50,8 +54,15 @@ public final class LockResource implements Resource {
     private final LongSupplier nanos;
     private final BooleanSupplier stopping;
     private final Predicate<Caller> isRevoked;
+    private final Function<String, Optional<Fence>> fenceOfToken;
 
-    public LockResource(LongSupplier nanos, BooleanSupplier stopping, Predicate<Caller> isRevoked) {
+    /** @param fenceOfToken the fence of the instance whose token is in an Authorization header */
+    public LockResource(
+            LongSupplier nanos,
+            BooleanSupplier stopping,
+            Predicate<Caller> isRevoked,
+            Function<String, Optional<Fence>> fenceOfToken) {
+        this.fenceOfToken = fenceOfToken;
         this.nanos = nanos;
         this.stopping = stopping;
         this.isRevoked = isRevoked;
@@ -88,7 +99,7 @@ public final class LockResource implements Resource {
         ApiRequest request = ApiRequest.of(ctx);
         LockName name = name(kind, ctx.pathParam("name"));
         Duration timeout = request.onlyTimeout();
-        WriteHeaders companions = WriteHeaders.of(request);
+        WriteHeaders companions = headers(request, name);
         Bytes content = request.body(JsonObject.BODY_BYTES_MAX);
         LockBody body = JsonObject.read(request, content, object -> LockBody.of(name, object));
         LockCommand.Acquire command = body.command();
@@ -110,6 +121,16 @@ public final class LockResource implements Resource {
         return answer(request, body, round, result, timeout);
     }
 
+    /** A program that shows the token of its process asks as that process, even if it sends no fence. */
+    private WriteHeaders headers(ApiRequest request, LockName name) {
+        WriteHeaders sent = WriteHeaders.of(request);
+        return request.header("Authorization")
+                .flatMap(fenceOfToken)
+                .filter(fence -> fence.name().equals(name.name()))
+                .map(sent::withFence)
+                .orElse(sent);
+    }
+
     /** A node that was paused must not take the place from the request that has replaced this one. */
     private static void requireClient(ApiRequest request) {
         if (request.isClientGone()) {
@@ -119,10 +140,6 @@ public final class LockResource implements Resource {
 
     private Answer answer(
             ApiRequest request, LockBody body, Optional<Duration> round, Result result, Duration timeout) {
-        if (Outcomes.first(result) instanceof Result.Decided(Outcome.LockGranted grant, long revision)) {
-            Answer answer = granted(request, grant, revision, body.command());
-            return Outcomes.isReplay(result) ? Outcomes.again(() -> answer) : answer;
-        }
         return result instanceof Result.Decided(Outcome.LockQueued queued, long at)
                 ? await(
                         request,
@@ -140,13 +157,12 @@ public final class LockResource implements Resource {
     private Answer await(ApiRequest request, Queued queued) {
         LockWait waiting = new LockWait(request.replica(), nanos, stopping);
         return switch (request.waits().during(() -> waiting.await(queued))) {
-            case Ended.StillQueued(long lease) -> stillQueued(lease);
+            case Ended.StillQueued still -> stillQueued(request, queued);
             // The grant belongs to another request, which could still give it back. The client's next round claims it.
             case Ended.Granted(Outcome.LockGranted grant, long revision)
-            when !grant.fresh() && queued.round().isPresent() ->
-                stillQueued(grant.holder().claim().lease());
+            when !grant.fresh() && queued.round().isPresent() -> stillQueued(request, queued);
             case Ended.Granted(Outcome.LockGranted grant, long revision) ->
-                granted(request, grant, revision, queued.command());
+                Outcomes.answer(new Result.Decided(grant, revision), Outcomes.Asked.of(queued.command()));
             case Ended.Withdrawn(Result.Decided withdrawal) ->
                 Outcomes.answer(withdrawal, Outcomes.Asked.of(queued.command()));
             case Ended.LeaseEnded(long lease, long revision) ->
@@ -165,32 +181,18 @@ public final class LockResource implements Resource {
         };
     }
 
-    private static Answer granted(ApiRequest request, Outcome.LockGranted grant, long revision, Command command) {
-        return LockAnswers.granted(grant, revision, command, alsoHeldAs(request, grant.lock()));
-    }
-
-    /** A lock and a semaphore of one name do not exclude each other, which surprises the users of other stores. */
-    private static Optional<LockName.Kind> alsoHeldAs(ApiRequest request, LockName name) {
-        if (name.kind() == LockName.Kind.ELECTION || !request.caller().sees(AccessKind.LOCK, name.name())) {
-            return Optional.empty();
-        }
-        LockName.Kind other = name.kind() == LockName.Kind.LOCK ? LockName.Kind.SEMAPHORE : LockName.Kind.LOCK;
-        return request.replica().view().flatMap(newest -> {
+    private static Answer stillQueued(ApiRequest request, Queued queued) {
+        LockName name = queued.command().lock();
+        Lock.Waiter waiter = queued.place().waiter();
+        Optional<String> heldAs = request.replica().view().flatMap(newest -> {
             try (newest) {
-                return Locks.find(newest, new LockName(other, name.name()))
-                        .filter(lock -> !lock.holders().isEmpty())
-                        .map(held -> other);
+                return Optional.of(NameClaims.around(newest, name).heldAs(name.kind(), Asks.isExempt(waiter.ask())));
             } catch (StoreFailure unreadable) {
-                // The grant is committed, and the client must learn of it.
+                // The place is committed, and the client must learn its lease.
                 return Optional.empty();
             }
         });
-    }
-
-    private static Answer stillQueued(long lease) {
-        JsonWriter json = new JsonWriter(64);
-        json.object().name("lease").text(Long.toString(lease));
-        return Answer.json(202, json.end());
+        return LockAnswers.stillQueued(waiter.claim().lease(), heldAs.orElse(""));
     }
 
     /** Whether a request that waited has ended, and the lease that was made for it. What it asked for is asked anew then. */
@@ -222,6 +224,7 @@ public final class LockResource implements Resource {
                     kind,
                     lock.map(Lock::holders).orElse(List.of()),
                     lock.map(Lock::waiters).orElse(List.of()));
+            LockAnswers.heldAs(json, read.view(), name);
             return read.mark(Answer.json(200, json.end()));
         }
     }

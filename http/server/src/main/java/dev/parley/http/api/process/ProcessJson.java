@@ -79,6 +79,7 @@ final class ProcessJson {
     private static void troubles(JsonWriter json, ProcessStatus status) {
         status.warning().ifPresent(warning -> json.name("warning").text(warning));
         status.pendingReason().ifPresent(reason -> json.name("reason").text(reason));
+        status.heldAs().ifPresent(kind -> json.name("held_as").text(kind.text()));
         if (status.failures() > 0) {
             json.name("failures").number(status.failures());
         }

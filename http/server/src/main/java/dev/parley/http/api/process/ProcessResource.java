@@ -36,10 +36,12 @@ import dev.parley.store.command.ProcessCommand;
 import dev.parley.store.command.ProcessCommand.SteerProcess.Wish;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LockName;
 import dev.parley.store.data.MapView;
 import dev.parley.store.replica.Replica;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.view.LiveMembers;
+import dev.parley.store.view.Locks;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Process;
 import io.javalin.http.Context;
@@ -54,7 +56,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
-/** {@code /v1/processes} and {@code /v1/singletons}: what is to run, and where it does. Any node answers for all. */
+/** {@code /v1/processes}: what is to run, and where it does. Any node answers for all. */
 public final class ProcessResource implements Resource {
     private static final int BODY_BYTES_MAX = 1 << 20;
     private static final int LIMIT_DEFAULT = 100;
@@ -99,11 +101,7 @@ public final class ProcessResource implements Resource {
                         .get("read the process <name>", this::get)
                         .delete("delete the process <name>", this::delete),
                 Route.replicated("/v1/processes", RouteRights.some(AccessKind.PROCESS), AuditClass.CONTROL)
-                        .get("list the processes", this::list),
-                Route.replicated("/v1/singletons/<name>", RouteRights.named(AccessKind.PROCESS), AuditClass.CONTROL)
-                        .get("read the singleton <name>", this::get),
-                Route.conditional("/v1/singletons", RouteRights.some(AccessKind.PROCESS), AuditClass.CONTROL)
-                        .post("register a singleton[ named <object>]", this::start));
+                        .get("list the processes", this::list));
     }
 
     // -- registering ----------------------------------------------------------------------------------------------
@@ -161,7 +159,7 @@ public final class ProcessResource implements Resource {
                 new ProcessCommand.PutProcess(name, rules(request, name).register(given)), goal);
     }
 
-    private Answer start(Context ctx) {
+    Answer start(Context ctx) {
         ApiRequest request = ApiRequest.of(ctx);
         Duration timeout = request.onlyTimeout();
         Conditions conditions = Conditions.of(request);
@@ -302,15 +300,26 @@ public final class ProcessResource implements Resource {
         ReadLevel level = ReadLevel.of(request.params(ReadLevel.NEWEST));
         Conditions conditions = Conditions.of(request);
         try (OpenRead read = level.open(request.replica())) {
-            Optional<ProcessStatus> standing =
-                    Processes.find(read.view(), name).map(process -> ProcessStatus.of(read.view(), process));
-            read.require(conditions, standing.map(ProcessStatus::revision).orElse(0L));
-            ProcessStatus found = standing.orElseThrow(() -> read.mark(ProcessAnswers.noSuchProcess(name)));
-            boolean cron = found.process().specification().kind().equals(Cron.KIND);
-            JsonWriter json = new JsonWriter(1_024);
-            ProcessJson.write(json, found, now(), cron ? Optional.of(CronRun.of(read.view(), name)) : Optional.empty());
-            return read.mark(Answer.json(200, json).etagForWrites(found.revision()));
+            Optional<Process> process = Processes.find(read.view(), name);
+            if (process.isPresent()) {
+                return show(read, process.get(), conditions);
+            }
+            read.require(conditions, 0);
+            boolean isElection = request.caller().sees(AccessKind.LOCK, name)
+                    && Locks.find(read.view(), new LockName(LockName.Kind.ELECTION, name))
+                            .isPresent();
+            throw read.mark(isElection ? ProcessAnswers.onlyElection(name) : ProcessAnswers.noSuchProcess(name));
         }
+    }
+
+    Answer show(OpenRead read, Process process, Conditions conditions) {
+        ProcessStatus status = ProcessStatus.of(read.view(), process);
+        read.require(conditions, status.revision());
+        boolean cron = process.specification().kind().equals(Cron.KIND);
+        JsonWriter json = new JsonWriter(1_024);
+        ProcessJson.write(
+                json, status, now(), cron ? Optional.of(CronRun.of(read.view(), process.name())) : Optional.empty());
+        return read.mark(Answer.json(200, json).etagForWrites(status.revision()));
     }
 
     private Instant now() {
@@ -358,7 +367,7 @@ public final class ProcessResource implements Resource {
         }
     }
 
-    private static List<ProcessStatus> find(MapView view, Predicate<ProcessStatus> filter, String after, int countMax) {
+    static List<ProcessStatus> find(MapView view, Predicate<ProcessStatus> filter, String after, int countMax) {
         List<ProcessStatus> found = new ArrayList<>();
         String behind = after;
         while (found.size() < countMax) {

@@ -22,7 +22,7 @@ final class ProcessTokenTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 
     /** As {@link TestServer} signs. */
-    private static String bearer(String process, long placement) {
+    static String bearer(String process, long placement) {
         return "Authorization: Bearer "
                 + new ProcessToken(process, placement).text(text -> Integer.toHexString(text.hashCode()));
     }
