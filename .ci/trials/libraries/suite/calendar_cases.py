@@ -64,7 +64,7 @@ def schedule_comes_due(trial: Trial) -> None:
 def mistyped_schedule(trial: Trial) -> None:
     job, adapter = Job(trial), trial.adapter()
     mentions(adapter.fails("on-schedule", name=job.name, schedule="0 25 * * *", ttl=LONG_TTL), "schedule")
-    mentions(adapter.fails("on-schedule", name=job.name, schedule="0 2 * * *", zone="Europe/Berln", ttl=LONG_TTL), "Berln")
+    mentions(adapter.fails("on-schedule", name=job.name, schedule="0 2 * * *", zone="Europe/Berln", ttl=LONG_TTL), "zone")
     expect("the record", {}, job.record())
 
 
