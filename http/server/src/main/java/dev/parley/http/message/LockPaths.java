@@ -11,7 +11,9 @@ import java.util.regex.Pattern;
 public final class LockPaths {
     /** Other resources take an action after a colon. Whoever sends {@code nightly:release} must not acquire a second lock instead. */
     private static final Pattern ACTION = Pattern.compile(
-            "(?i).+:(acquire|release|lock|unlock|renew|extend|keep-?alive|revoke|delete|campaign|resign|proclaim|watch)");
+            "(?i).+[:/](acquire|release|lock|unlock|renew|extend|keep-?alive|revoke|delete|campaign|resign|proclaim|watch)");
+
+    private static final String METHODS = "POST on <name> acquires, and DELETE on <name>/holders/<token> releases.";
 
     private static final Pattern NAME_WITH_SLASH =
             Pattern.compile("(/v1/(?:locks|semaphores|elections)/)(.+?)(/holders(?:/.*)?|/guards(?:/.*)?|/watch)?");
@@ -34,11 +36,11 @@ public final class LockPaths {
     /** @param raw a percent-encoded segment. @throws Problem if it is not a name, or may be meant as an action */
     public static String nameOf(String raw) {
         String name = decode(raw).orElseThrow(() -> Problem.of(ProblemType.MALFORMED_PATH, LockName.RULE));
-        if (raw.contains(":") && ACTION.matcher(raw).matches()) {
+        if (ACTION.matcher(raw).matches()) {
             throw Problem.of(
                     ProblemType.MALFORMED_PATH,
-                    "This endpoint takes no action after a colon: POST acquires, and DELETE on <name>/holders/<token>"
-                            + " releases. If the name is \"" + name + "\", write it as " + encode(name) + ".");
+                    "This endpoint takes no action after a colon. " + METHODS + " If the name is \"" + name
+                            + "\", write it as " + encode(name) + ".");
         }
         return name;
     }
@@ -58,8 +60,9 @@ public final class LockPaths {
         if (!parts.matches() || !parts.group(2).contains("/")) {
             return Optional.empty();
         }
+        String methods = ACTION.matcher(parts.group(2)).matches() ? METHODS + " " : "";
         return decode(parts.group(2))
-                .map(name -> "If the name is \"" + name + "\", write each slash as %2F: " + parts.group(1)
+                .map(name -> methods + "If the name is \"" + name + "\", write each slash as %2F: " + parts.group(1)
                         + encode(name) + path.substring(parts.end(2)));
     }
 }

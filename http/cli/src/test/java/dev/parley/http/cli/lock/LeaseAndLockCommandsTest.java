@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.parley.http.cli.fixture.CommandRun;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.server.TestServer;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,15 @@ final class LeaseAndLockCommandsTest {
             assertEquals("10.0.0.7:80", printed("kv get --prefix services/web/ --values-only"));
         }
         assertEquals("", printed("kv get --prefix services/web/"));
+    }
+
+    @Test
+    void commandsTakeAndPrintOrdinaryNames() {
+        for (String name : List.of("orders/7", "orders%2F7", "order:release", "ann+x@example.org")) {
+            String token = printed("locks acquire " + name);
+            assertTrue(printed("locks show " + name).startsWith(name + " holding " + token + " "), name);
+            assertEquals("released " + name, printed("locks release " + name + " " + token));
+        }
     }
 
     @Test

@@ -170,6 +170,14 @@ final class JobCommandsTest {
     }
 
     @Test
+    void theAdviceForAJobThatNeverRanCanBePasted() {
+        parley("kv put once-per/a;b {'start':60,'instance':'web-1','state':'scheduled','next':120}");
+        eventually("the job was scheduled by web-1", () -> parley("doctor"));
+        assertTrue(parley("doctor").contains("parley kv del 'once-per/a;b'"));
+        parley("kv del once-per/a;b");
+    }
+
+    @Test
     void anOverdueJobOfALibraryIsReportedUntilItIsRetired() {
         parley("kv put once-per/report {'start':60,'instance':'web-1','state':'done','next':120}");
         eventually("job report: no instance has started the run due at 1970-01-01T00:02:00Z", () -> parley("doctor"));

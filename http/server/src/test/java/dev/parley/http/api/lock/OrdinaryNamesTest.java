@@ -123,6 +123,7 @@ final class OrdinaryNamesTest {
         assertAdvice(404, "/v1/semaphores/a%2Fb%2Fc/holders/3", server.delete("/v1/semaphores/a/b/c/holders/3"));
         assertAdvice(404, "/v1/elections/a%2Fb/watch", server.get("/v1/elections/a/b/watch"));
         assertAdvice(400, "nightly%3Arelease", server.post("/v1/locks/nightly:release", WISH));
+        assertAdvice(404, "DELETE on <name>/holders", server.post("/v1/locks/nightly/release", WISH));
         assertAdvice(400, "UTF-8", server.post("/v1/locks/a%FF", WISH));
         assertEquals(List.of(), listed());
         expect(201, server.post("/v1/locks/nightly%3Arelease", WISH));
