@@ -149,7 +149,7 @@ headers:
   Parley-Overrides: The variables for which the program's own environment wins, separated by commas
   Parley-Uses: The dotted name below which the program reads its values, percent-encoded
   Parley-Snapshot: With revision, the ETag of the poll whose values are read again in another form
-  Parley-Fence: Apply the write only while this lock is held with this token, such as printer:7
+  Parley-Fence: Apply the write only while this lock is held with this token, such as printer:7 or election/orders%2F7:12, with the name percent-encoded
   Prefer: "With If-None-Match, wait for a change: wait=30 (seconds, up to 300). For a lock, respond-async asks for a 202 after that wait. When deleting a user, an issuer or tokens, return=representation asks for a 200 that says what ended and what still works"
   X-Config-Token: A token as Spring Cloud Config clients send it
 
