@@ -62,7 +62,7 @@ type Error struct {
 
 	Doubt string // with [ErrDoubtful], the kind to pass to [Allow]
 
-	HeldAs string // with [ErrLockHeld], how the name is held: "lock", "semaphore", "election" or "process"
+	HeldAs string // if another kind holds the name: "lock", "semaphore", "election" or "process"
 
 	cause      error
 	inDoubt    bool      // a write may have been applied
