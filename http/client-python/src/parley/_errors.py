@@ -19,7 +19,7 @@ class ParleyError(Exception):
     doubt: str | None = None
     """The kind of a change that was refused as doubtful. To make the change anyway, pass it in `allow`."""
     held_as: str | None = None
-    """How a name that could not be acquired is held: as a `lock`, `semaphore`, `election` or `process`."""
+    """The kind that holds a name, if it is not the requested one: `lock`, `semaphore`, `election` or `process`."""
 
 
 class UnavailableError(ParleyError, ConnectionError):

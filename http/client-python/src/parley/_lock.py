@@ -136,7 +136,7 @@ class Lock:
         raise CancelledError
 
     def _timed_out(self, refusal: ParleyError) -> LockTimeoutError:
-        how = f" as {in_words(refusal.held_as)}" if refusal.held_as and refusal.held_as != self._claim.kind else ""
+        how = f" as {in_words(refusal.held_as)}" if refusal.held_as else ""
         error = LockTimeoutError(f"the {self._claim.kind} {self.name} is held by another client{how}")
         error.status, error.type, error.held_as = refusal.status, refusal.type, refusal.held_as
         return error

@@ -50,7 +50,7 @@ class Owner:
             error = ParleyError(
                 f"this {holder} already holds {claim.name} as {in_words(own[0].kind)}, and would wait for itself"
             )
-            error.held_as = own[0].kind
+            error.held_as = None if own[0].kind == claim.kind else own[0].kind
             raise error
 
 
