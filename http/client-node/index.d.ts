@@ -256,7 +256,7 @@ export interface Keys {
   put(key: string, value: string | Uint8Array, options?: PutOptions): Promise<bigint>;
   /**
    * Stores what `change` makes of the key's value, which is undefined for a missing key, and returns the new entry.
-   * After a conflict, it calls `change` again, until the client's timeout. The key keeps its lease.
+   * After a conflict, it calls `change` again, until the client's timeout. The key keeps its lease and its content type.
    */
   update(
     key: string,

@@ -31,11 +31,11 @@ class Keys {
     return (await this.#read(key, options?.signal)).found;
   }
 
-  /** @type {(key: string, signal?: AbortSignal) => Promise<{found?: api.Entry, lease?: string}>} */
+  /** @type {(key: string, signal?: AbortSignal) => Promise<{found?: api.Entry, headers?: Record<string, string | undefined>}>} */
   async #read(key, signal) {
     try {
       const reply = await this.#cluster.send({ method: "GET", ...locate(key), signal });
-      return { found: entry(key, reply.body, reply.integer("etag")), lease: reply.headers["parley-lease"] };
+      return { found: entry(key, reply.body, reply.integer("etag")), headers: reply.headers };
     } catch (error) {
       if (hasCode(error, "no-such-key")) return {};
       throw error;
@@ -55,10 +55,12 @@ class Keys {
    * @param {string | Uint8Array} value
    * @param {string} query
    * @param {api.WriteOptions} options
+   * @param {string} [type]
    */
-  async #store(key, value, query, options) {
+  async #store(key, value, query, options, type) {
     const { path, headers } = locate(key);
-    Object.assign(headers, { "Content-Type": contentTypeOf(value) }, writeHeaders(options));
+    const usualType = contentTypeOf(value);
+    Object.assign(headers, { "Content-Type": type ?? usualType }, writeHeaders(options));
     // The copy keeps all attempts identical, even if the caller reuses its buffer.
     const body = Buffer.from(value);
     const reply = await this.#cluster.send({
@@ -78,12 +80,13 @@ class Keys {
     const { lock, signal } = options;
     const deadline = performance.now() + this.#cluster.settings.timeout;
     for (let conflicts = 1; ; conflicts++) {
-      const { found, lease } = await this.#read(key, signal);
+      const { found, headers = {} } = await this.#read(key, signal);
+      const { "parley-lease": lease, "content-type": type } = headers;
       const ifRevision = found?.revision ?? 0n;
       const value = await change(found?.value, found);
       try {
         const query = lease ? `?lease=${encodeURIComponent(lease)}` : "";
-        const { body, revision } = await this.#store(key, value, query, { ifRevision, lock, signal });
+        const { body, revision } = await this.#store(key, value, query, { ifRevision, lock, signal }, type);
         return { key, value: typeof value === "string" ? value : body.toString(), bytes: body, revision };
       } catch (error) {
         // A lease that has ended since the read took the key with it. Both refusals prove that nothing was written.

@@ -5,7 +5,7 @@ const { clientOf, fakeNode, problem } = require("./fake-node.js");
 
 const written = { headers: { "parley-revision": 9 } };
 const stored = (revision, lease) => ({
-  headers: { etag: `"${revision}"`, "parley-lease": lease },
+  headers: { etag: `"${revision}"`, "parley-lease": lease, "content-type": "text/csv" },
   body: `v${revision}`,
 });
 const conflict = problem(412, "precondition-failed");
@@ -23,6 +23,10 @@ describe("an update", { concurrency: true }, () => {
     const entry = await clientOf(t, [node]).keys.update("a", async (value) => `${value}+`);
     assert.deepEqual([entry.value, entry.revision], ["undefined+", 9n]);
     const writes = node.requests.filter(({ method }) => method === "PUT");
+    assert.deepEqual(
+      writes.map(({ headers }) => headers["content-type"]),
+      ["text/csv", "text/csv", "text/plain; charset=utf-8"],
+    );
     assert.deepEqual(
       writes.map(({ body, query, headers }) => [
         `${body}`,
