@@ -8,6 +8,7 @@ import dev.parley.client.KeyChange;
 import dev.parley.client.KeyClient;
 import dev.parley.client.KeyWatch;
 import dev.parley.client.Keys;
+import dev.parley.client.LockClient;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.ParleyException;
 import dev.parley.client.Registration;
@@ -22,12 +23,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import tools.jackson.databind.JsonNode;
@@ -95,16 +99,18 @@ public final class ConformanceAdapter {
         ObjectNode reply = JSON.createObjectNode().put("id", request.path("id").asLong(0)).put("ok", true);
         try {
             handle(request, reply);
-        } catch (RuntimeException failure) {
+        } catch (Exception thrown) {
+            Throwable failure = thrown instanceof ExecutionException ? thrown.getCause() : thrown;
             boolean isUnknown = failure instanceof ParleyException known && known.outcome() == ParleyException.Outcome.UNKNOWN;
             reply.put("ok", false).put("error", failure.getMessage()).put("outcome", isUnknown ? "unknown" : "not-applied");
             reply.put("type", failure instanceof ParleyException known && !known.type().isEmpty() ? known.type() : null);
             reply.put("doubt", failure instanceof ParleyException known ? known.doubt().orElse(null) : null);
+            reply.put("held_as", failure instanceof ParleyException known ? known.heldAs().orElse(null) : null);
         }
         return reply;
     }
 
-    private void handle(JsonNode request, ObjectNode reply) {
+    private void handle(JsonNode request, ObjectNode reply) throws Exception {
         String key = request.path("key").asString("");
         switch (request.path("op").asString("")) {
             case "bind" -> reply.set("values", bind(request).flat());
@@ -115,6 +121,12 @@ public final class ConformanceAdapter {
                     entry -> reply.put("value", entry.value().text()).put("revision", entry.revision()), () -> reply.putNull("value"));
             case "put" -> reply.put("revision", put(key, request));
             case "delete" -> keys.delete(key);
+            case "delete-prefix" -> reply.put("deleted", writer(request).deleteAll(Keys.withPrefix(request.path("prefix").asString(""))));
+            case "transaction" -> KeyRequests.commit(writer(request), request, reply);
+            case "update" -> KeyRequests.update(writer(request), key, request);
+            case "slip" -> KeyRequests.slip(keys, key, request.path("what").asString(""));
+            case "nested-lock" -> NestedLock.attempt(parley, request);
+            case "time" -> CallTimer.time(parley, request, reply);
             case "list" -> {
                 ArrayNode items = reply.putArray("items");
                 keys.stream(Keys.withPrefix(request.path("prefix").asString("")))
@@ -144,6 +156,8 @@ public final class ConformanceAdapter {
         return switch (request.path("op").asString("")) {
             case "singleton" -> withTtl(request).singleton(name, term -> serve(term, style));
             case "once-per" -> withTtl(request).oncePer(name, seconds(request, "period"), (start, term) -> runJob(start, style));
+            case "on-schedule" -> withTtl(request).onSchedule(
+                    name, request.path("schedule").asString(""), ZoneId.of(request.path("zone").asString("UTC")), (due, term) -> runJob(due, style));
             case "register" -> withTtl(request).register(service, request.path("address").asString(""));
             case "instances" -> parley.instances(service, addresses -> OUT.println(event("instances").putPOJO("addresses", addresses)));
             default -> throw new IllegalArgumentException("unknown operation in " + request);
@@ -163,6 +177,13 @@ public final class ConformanceAdapter {
     private void serve(HeldLock term, String style) throws InterruptedException {
         terms.put(term.token(), term);
         OUT.println(event("term-began").put("token", term.token()));
+        if (style.equals("returning") || style.equals("resigning")) {
+            term.onStop(() -> OUT.println(event("term-ended").put("token", term.token())));
+            if (style.equals("resigning")) {
+                term.close();
+            }
+            return;
+        }
         try {
             Thread.sleep(Long.MAX_VALUE);
         } finally {
@@ -210,7 +231,6 @@ public final class ConformanceAdapter {
             chosen = chosen.withTimeout(seconds(request, "timeout"));
         }
         binding = app(open(chosen), request)
-                .keepingValuesIfDeleted()
                 .bind("", Settings.class, ConformanceAdapter::apply)
                 .withHealthCheck(values -> healthy);
         return binding.get();
@@ -230,11 +250,15 @@ public final class ConformanceAdapter {
         OUT.println(event("config").set("values", values.flat()).toString());
     }
 
+    private KeyClient writer(JsonNode request) {
+        return fence(request).map(keys::fencedBy).orElse(keys);
+    }
+
     private long put(String key, JsonNode request) {
-        KeyClient writer = fence(request).map(keys::fencedBy).orElse(keys);
+        KeyClient writer = writer(request);
         Value value = Value.of(request.path("value").asString(""));
         if (!request.has("if_revision")) {
-            return writer.put(key, value);
+            return request.has("ttl") ? writer.put(key, value, seconds(request, "ttl")) : writer.put(key, value);
         }
         ConditionalWrite write = writer.putIf(key, request.path("if_revision").asLong(0), value);
         if (write instanceof ConditionalWrite.Done done) {
@@ -262,9 +286,14 @@ public final class ConformanceAdapter {
 
     private HeldLock lock(JsonNode request) {
         String name = request.path("name").asString("");
-        HeldLock lock = withTtl(request)
-                .lock(name, seconds(request, "wait"))
-                .orElseThrow(() -> new IllegalStateException("another client holds " + name));
+        LockClient client = withTtl(request).locks();
+        Duration wait = request.path("wait").isString() ? ChronoUnit.FOREVER.getDuration() : seconds(request, "wait");
+        HeldLock lock;
+        if (request.has("limit")) {
+            lock = client.semaphore(name, request.path("limit").asInt(0), request.path("permits").asInt(1), wait);
+        } else {
+            lock = request.path("shared").asBoolean(false) ? client.shared(name, wait) : client.exclusive(name, wait);
+        }
         lock.lost().thenRun(() -> OUT.println(event("lock-lost").put("name", name)));
         locks.put(name, lock);
         return lock;

@@ -15,7 +15,7 @@ public final class AppClient {
     private final boolean keepsValues;
 
     AppClient(BindingContext bindings, String application, List<String> profiles) {
-        this(bindings, new RequestedLayers(application, profiles.isEmpty() ? List.of("default") : profiles), false);
+        this(bindings, new RequestedLayers(application, profiles.isEmpty() ? List.of("default") : profiles), true);
     }
 
     private AppClient(BindingContext bindings, RequestedLayers requested, boolean keepsValues) {
@@ -25,11 +25,17 @@ public final class AppClient {
     }
 
     /**
-     * Returns a client whose bindings keep their values and their cache when the application's own layers lose their last entry. They
-     * report that change as rejected. Every other deletion arrives, and so does the revert of a roll-out of the application's first values.
+     * Returns a client whose bindings keep their values and their cache when the application's own layers lose their last entry, which is
+     * the default. They report that change as rejected. Every other deletion arrives, and so does the revert of a roll-out of the
+     * application's first values.
      */
     public AppClient keepingValuesIfDeleted() {
         return new AppClient(bindings, requested, true);
+    }
+
+    /** Returns a client whose bindings get every deletion, even that of the whole application. */
+    public AppClient followingEveryDeletion() {
+        return new AppClient(bindings, requested, false);
     }
 
     /**

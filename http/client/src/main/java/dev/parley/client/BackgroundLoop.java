@@ -19,6 +19,14 @@ final class BackgroundLoop implements Registration {
         /** Does one round, including the wait before it. Closing the loop interrupts the round. */
         void step(BackgroundLoop loop) throws Exception;
 
+        /** Tells the parts of the activity to stop that the interrupt does not reach. It must not block. */
+        default void stop() {}
+
+        /** Whether the loop's thread waits for the current one, which therefore must not wait for the loop. */
+        default boolean dependsOnCurrentThread() {
+            return false;
+        }
+
         /** Withdraws from the cluster. Any thread may call this, also repeatedly. */
         void end();
 
@@ -143,6 +151,7 @@ final class BackgroundLoop implements Registration {
             isStopped = true;
             stoppedNanos = System.nanoTime();
             thread.interrupt();
+            activity.stop();
         }
     }
 
@@ -154,7 +163,7 @@ final class BackgroundLoop implements Registration {
     public void close() {
         boolean wasRunning = isRunning();
         stop();
-        if (Thread.currentThread() == thread) {
+        if (Thread.currentThread() == thread || activity.dependsOnCurrentThread()) {
             if (wasRunning) {
                 // Work that closes its own task and then goes on must not keep its term either.
                 var closer = new Thread(this::close, thread.getName() + "-closer");

@@ -1,6 +1,5 @@
 package dev.parley.client;
 
-import dev.parley.client.bind.ValueBinder;
 import dev.parley.client.config.BoundState;
 import dev.parley.client.instance.PollReply;
 import dev.parley.client.instance.PollRequest;
@@ -12,7 +11,8 @@ interface BindingSource extends AutoCloseable {
     /** Describes what is bound. The text is part of the cache file's name, so it must not change between versions. */
     String name();
 
-    ValueBinder binder();
+    /** @throws IllegalArgumentException if the state does not fit the type */
+    <T> T bind(BoundState state, Class<T> type);
 
     /**
      * @param timeout for each request, beyond the time for which the poll may be held
@@ -31,10 +31,11 @@ interface BindingSource extends AutoCloseable {
         return List.of();
     }
 
-    /** Whether the next state has lost the whole application, and the program has asked to keep its values in that case. */
-    default boolean hasVanished(BoundState lastStable, BoundState next) {
-        return false;
-    }
+    /** Whether the next state has lost so much, such as the whole application, that the program keeps its values. */
+    boolean hasVanished(BoundState lastStable, BoundState next);
+
+    /** Says what was deleted if {@link #hasVanished} holds. */
+    String whatVanished();
 
     @Override
     default void close() {}

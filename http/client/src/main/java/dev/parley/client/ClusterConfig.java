@@ -88,8 +88,11 @@ public final class ClusterConfig {
      * all prefixes are checked against the oldest one.
      */
     public ClusterConfig ifUnchanged(List<String> prefixes, long revision) {
+        if (prefixes.isEmpty()) {
+            throw new IllegalArgumentException("ifUnchanged needs at least one prefix");
+        }
         Map<String, Long> revisions = new LinkedHashMap<>(unchangedSince);
-        prefixes.forEach(prefix -> revisions.put(prefix, revision));
+        List.copyOf(prefixes).forEach(prefix -> revisions.put(prefix, revision));
         long oldest = revisions.values().stream().min(Long::compare).orElse(revision);
         ObjectNode more = fields.deepCopy();
         ArrayNode all = more.putObject("unchanged").put("since", oldest).putArray("prefixes");

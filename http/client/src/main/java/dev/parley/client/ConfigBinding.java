@@ -36,7 +36,6 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private static final Duration RETRY_DELAY_MIN = Duration.ofSeconds(2);
     private static final Duration RETRY_DELAY_MAX = Duration.ofMinutes(5);
     private static final int FAILURES_TO_REJECT = 3;
-    private static final String VANISHED = "all entries of the application were deleted";
 
     private final BindingSource source;
     private final OpenResources resources;
@@ -86,7 +85,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
             Consumer<? super T> apply,
             Optional<Supplier<Map<String, ?>>> pendingRestart) {
         String subject = source.name() + " as " + type.getName();
-        ClientSettings settings = context.nodes().settings();
+        SettingsValues settings = context.nodes().settings();
         this.source = source;
         this.type = type;
         this.apply = apply;
@@ -269,8 +268,8 @@ public final class ConfigBinding<T> implements AutoCloseable {
     private void startWith(Offer<BoundState> offer) {
         setExitHook(!offer.version().isStable());
         warnAbout(offer);
-        if (hasVanished(offer) && fallBack("starting with", VANISHED)) {
-            session.rejected(offer.version(), VANISHED);
+        if (hasVanished(offer) && fallBack("starting with", source.whatVanished())) {
+            session.rejected(offer.version(), source.whatVanished());
             return;
         }
         try {
@@ -428,11 +427,11 @@ public final class ConfigBinding<T> implements AutoCloseable {
         if (running != null && !running.isStable() && offer.version().isStable()) {
             // The roll-out whose values the program has was reverted, and those values must not outlive it.
             standingRefusal = Optional.empty();
-            fallBack("reverting to", VANISHED);
+            fallBack("reverting to", source.whatVanished());
         } else {
-            LOG.log(Level.WARNING, "keeping the values of " + source.name() + ": " + VANISHED);
+            LOG.log(Level.WARNING, "keeping the values of " + source.name() + ": " + source.whatVanished());
         }
-        session.rejected(offer.version(), VANISHED);
+        session.rejected(offer.version(), source.whatVanished());
     }
 
     /** Gives the program an offer, and reports the result. Throws whatever the type or the program throws to refuse it. */
@@ -484,7 +483,7 @@ public final class ConfigBinding<T> implements AutoCloseable {
 
     private void putIntoUse(BoundState state, @Nullable ConfigVersion version) {
         reasons.protect(state.secrets());
-        T value = source.binder().bind(state.fragments(), type);
+        T value = source.bind(state, type);
         isDirty = true;
         callBack(value);
         isDirty = false;

@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import dev.parley.client.failover.ClientRequest;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** The fences of a write, all of which must hold. Immutable. */
@@ -17,7 +18,8 @@ final class FenceSet {
 
     /** Adds a fence. It replaces an earlier fence of the same lock, because two grants of one lock never hold together. */
     FenceSet with(HeldLock lock) {
-        String fence = lock.fence();
+        String fence =
+                Objects.requireNonNull(lock, "the lock of a fence is null").fence();
         Map<String, String> more = new TreeMap<>(byLock);
         more.put(fence.substring(0, fence.lastIndexOf(':')), fence);
         return new FenceSet(more);

@@ -22,7 +22,7 @@ public final class GroupClient {
 
     GroupClient(Nodes nodes, String name) {
         this.nodes = nodes;
-        this.name = ClientSettings.requireName("the name of a group", name);
+        this.name = Names.requirePlain("the name of a group", name);
     }
 
     /**
@@ -31,7 +31,7 @@ public final class GroupClient {
      * @param data what the others see of this member; up to 4 KiB as JSON
      */
     public Registration join(String member, Object data) {
-        String path = path() + "/members/" + ClientSettings.requireName("the name of a member", member);
+        String path = path() + "/members/" + Names.requirePlain("the name of a member", member);
         var presence = new Presence(nodes.briefly(), path, VerbatimJson.write(ValueEncoder.toJson(data)));
         return new BackgroundLoop(nodes, "membership in " + name, presence).startDespiteOutage();
     }

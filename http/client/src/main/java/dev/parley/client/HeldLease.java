@@ -4,8 +4,10 @@ import dev.parley.client.failover.ClientRequest;
 import dev.parley.client.failover.Failover;
 import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.client.failover.RequestFailure;
+import dev.parley.client.instance.InstanceSession;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A lease that is kept alive until it is closed, or until no node could be reached for its time to live. Its keys are deleted with it. When
@@ -27,7 +29,7 @@ public final class HeldLease implements AutoCloseable {
     /** @param ttl 1 s to 24 h */
     static HeldLease grant(Nodes nodes, Duration ttl) {
         long sent = System.nanoTime();
-        var body = NodeReply.JSON.createObjectNode().put("ttl", ttl.toMillis() + "ms");
+        var body = NodeReply.JSON.createObjectNode().put("ttl", ttlText(ttl));
         String id = nodes.send(ClientRequest.post("/v1/leases", body))
                 .json()
                 .path("id")
@@ -44,6 +46,11 @@ public final class HeldLease implements AutoCloseable {
         }
         renewer.start(ttl.dividedBy(3), Duration.ZERO);
         return new HeldLease(nodes, renewer);
+    }
+
+    /** A TTL as the API writes it. The node refuses one that is out of range, so an extreme one only needs to stay out of range. */
+    static String ttlText(Duration ttl) {
+        return Math.clamp(TimeUnit.MILLISECONDS.convert(ttl), 0, InstanceSession.FOREVER.toMillis()) + "ms";
     }
 
     /** The id by which the API knows it. */

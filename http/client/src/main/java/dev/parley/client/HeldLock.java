@@ -1,94 +1,44 @@
 package dev.parley.client;
 
 import dev.parley.client.failover.ClientRequest;
-import dev.parley.client.failover.LeaseRenewer;
 import dev.parley.client.failover.LockWaiter;
-import dev.parley.client.failover.RequestFailure;
-import java.time.Duration;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A lock that this program holds, or an election that it leads. It is kept alive until it is closed, or until no node could be reached for
- * nine tenths of its time to live. The last tenth lets the program stop its work before a successor can start.
+ * A lock or permits of a semaphore that this program holds, or its term in an election. It is kept alive until it is closed, or until no node
+ * could be reached for nine tenths of its time to live. The last tenth lets the program stop its work before a successor can start.
  *
  * <p>A program that was paused can take a lock for its own that somebody else holds already. Therefore write with {@link
  * KeyClient#fencedBy}, or give the {@link #token()} to whatever else you write to.
  */
 public final class HeldLock implements AutoCloseable {
     private final Nodes nodes;
-    private final Kind kind;
-    private final String name;
+    private final LockRequest request;
     private final long token;
+    private final String fence;
     private final HeldLease lease;
+    private final StopCallbacks stops;
+    private final CompletableFuture<Thread> closedBy = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-    /** What the API calls it in a path and in a fence. */
-    enum Kind {
-        LOCK("lock", "owner", ""),
-        ELECTION("election", "candidate", "election/");
-
-        final String noun;
-        final String path;
-        final String owner;
-        final String fence;
-
-        Kind(String noun, String owner, String fence) {
-            this.noun = noun;
-            this.path = "/v1/" + noun + "s/";
-            this.owner = owner;
-            this.fence = fence;
-        }
-    }
-
-    private HeldLock(Nodes nodes, Kind kind, String name, long token, HeldLease lease) {
+    HeldLock(Nodes nodes, LockRequest request, LockWaiter.Grant grant) {
         this.nodes = nodes;
-        this.kind = kind;
-        this.name = name;
-        this.token = token;
-        this.lease = lease;
+        this.request = request;
+        token = grant.json().path("token").asLong(0);
+        fence = grant.fence();
+        lease = new HeldLease(nodes, grant.lease());
+        stops = new StopCallbacks(nodes, request.name());
+        lease.lost().thenRun(() -> {
+            stops.begin();
+            ended.complete(true);
+        });
     }
 
-    static Optional<HeldLock> lock(Nodes nodes, String name, Duration wait) {
-        return acquire(nodes, Kind.LOCK, name, NodeReply.JSON.createObjectNode(), wait);
-    }
-
-    static Optional<HeldLock> lead(Nodes nodes, String election, String value, Duration wait) {
-        return acquire(
-                nodes,
-                Kind.ELECTION,
-                election,
-                NodeReply.JSON.createObjectNode().put("value", value),
-                wait);
-    }
-
-    private static Optional<HeldLock> acquire(Nodes nodes, Kind kind, String name, ObjectNode body, Duration wait) {
-        Duration ttl = nodes.settings().lockTtl();
-        body.put(kind.owner, nodes.settings().name());
-        var waiter = new LockWaiter(nodes.failover(), kind.noun, name, body, ttl, nodes.timeouts());
-        try {
-            nodes.resources().add(waiter, waiter::withdraw);
-            LockWaiter.Grant grant = waiter.hold(wait);
-            grant.lease().start(ttl.dividedBy(4), ttl.dividedBy(10));
-            return Optional.of(new HeldLock(
-                    nodes, kind, name, grant.json().path("token").asLong(0), new HeldLease(nodes, grant.lease())));
-        } catch (RequestFailure failure) {
-            if (failure.is("lock-held") || LeaseRenewer.hasEnded(failure)) {
-                return Optional.empty();
-            }
-            throw ParleyException.of(failure);
-        } finally {
-            nodes.resources().remove(waiter);
-        }
-    }
-
-    HeldLease lease() {
-        return lease;
-    }
-
-    /** The name of the lock or election. */
+    /** The name of the lock, semaphore or election. */
     public String name() {
-        return name;
+        return request.name();
     }
 
     /** The fencing token: greater than that of everybody who held it before. */
@@ -98,7 +48,7 @@ public final class HeldLock implements AutoCloseable {
 
     /** The value of the header {@code Parley-Fence} for requests that do not come from this client. */
     public String fence() {
-        return kind.fence + name + ":" + token;
+        return fence;
     }
 
     /** Whether it is held for certain. */
@@ -111,12 +61,71 @@ public final class HeldLock implements AutoCloseable {
         return lease.lost();
     }
 
-    /** Releases the lock. If no node can be reached, that happens after the time to live. */
+    /**
+     * Registers what stops the work that depends on this lock or term, as in {@code term.onStop(executor::shutdownNow)}.
+     *
+     * <p>The callbacks run once, last first, on a thread of their own, when the lock is lost or ends in any other way. The client releases the
+     * lock only after they have returned, or after one TTL. It logs a callback that throws. A callback that comes too late runs at once.
+     */
+    public void onStop(AutoCloseable callback) {
+        stops.add(Objects.requireNonNull(callback, "the callback is null"));
+    }
+
+    /**
+     * Runs the {@linkplain #onStop stop callbacks}, and releases the lock. If no node can be reached, that happens after the time to live.
+     * A singleton resigns with this call, and campaigns again after a second.
+     */
     @Override
     public void close() {
-        if (lease.stop()) {
-            HeldLease.end(
-                    nodes, ClientRequest.write("DELETE", kind.path + ClientRequest.encode(name) + "/holders/" + token));
+        if (stops.isCalling()) {
+            // Whoever has started the callbacks releases the lock after the last one.
+            return;
         }
+        if (stops.begin()) {
+            closedBy.complete(Thread.currentThread());
+        }
+        stops.finish();
+        if (lease.stop()) {
+            HeldLease.end(nodes, ClientRequest.write("DELETE", path()));
+        }
+        ended.complete(true);
+    }
+
+    /** Ends the lock without waiting for the callbacks, even if it counts as lost. */
+    void revoke() {
+        stops.begin();
+        lease.revoke();
+        ended.complete(true);
+    }
+
+    /** Makes the calling thread the owner. */
+    void adopt() {
+        nodes.owners().add(this);
+    }
+
+    String path() {
+        return request.kind().path(name()) + "/holders/" + token;
+    }
+
+    LockRequest request() {
+        return request;
+    }
+
+    HeldLease lease() {
+        return lease;
+    }
+
+    StopCallbacks stops() {
+        return stops;
+    }
+
+    /** Completes with the thread whose {@link #close} has begun to end the lock. */
+    CompletionStage<Thread> closedBy() {
+        return closedBy;
+    }
+
+    /** Completes when the lock has been released or lost. */
+    CompletionStage<Boolean> ended() {
+        return ended;
     }
 }

@@ -31,12 +31,12 @@ final class HttpClientTransport implements NodeTransport {
     private static final int ACCESS_FILE_BYTES_MAX = 64 << 10;
     private static final Pattern JWT = Pattern.compile("e[wy][\\w-]*+\\.[\\w-]*+\\.[\\w-]*+");
 
-    private final ClientSettings settings;
+    private final SettingsValues settings;
     private final CurrentHttpClient http;
     private final RequestThreads threads = new RequestThreads();
     private volatile boolean isClosed;
 
-    HttpClientTransport(ClientSettings settings) {
+    HttpClientTransport(SettingsValues settings) {
         this.settings = settings;
         http = new CurrentHttpClient(settings.files().tls(), () -> HttpClient.newBuilder()
                 .executor(threads)
@@ -143,7 +143,7 @@ final class HttpClientTransport implements NodeTransport {
     }
 
     /** {@code web-17,version=3,zone=a} */
-    static String identity(ClientSettings settings) {
+    static String identity(SettingsValues settings) {
         return settings.name()
                 + settings.labels().entrySet().stream()
                         .map(label -> "," + label.getKey() + "=" + label.getValue())

@@ -19,11 +19,14 @@ public final class InMemoryParley implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TTL = Duration.ofSeconds(4);
     private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofMillis(20);
+    private static final Duration ADVANCE_MAX = Duration.ofDays(36_525);
 
     private final MemoryCluster cluster;
-    private final ClientSettings settings =
-            ClientSettings.of("in-memory.invalid").withTimeout(TIMEOUT).withLockTtl(TTL);
+    private final SettingsValues settings =
+            SettingsValues.of("in-memory.invalid").withTimeout(TIMEOUT).withLockTtl(TTL);
     private final List<ParleyClient> clients = new CopyOnWriteArrayList<>();
+    private final ManualCalendar calendar;
+    private final Nodes ownNodes;
     private final ClusterConfig config;
 
     /** Creates an empty cluster with the system's clock. */
@@ -34,14 +37,23 @@ public final class InMemoryParley implements AutoCloseable {
     /** @param clock decides the periods of jobs. With a fixed clock, a period ends only through {@link #advance} */
     public InMemoryParley(Clock clock) {
         cluster = new MemoryCluster(clock);
-        config = client().config();
+        calendar = new ManualCalendar(cluster);
+        ownNodes = connect();
+        config = open(ownNodes).config();
     }
 
     /** Returns a new client, which stands for one instance of a program. The clients are named {@code client-1}, {@code client-2} and so on. */
     public synchronized ParleyClient client() {
-        var nodes = new Nodes(
-                settings.withName("client-" + clients.size()), new MemoryTransport(cluster, ParleyException::closed));
-        var client = new ParleyClient(nodes, CLOCK_CHECK_INTERVAL);
+        return open(connect());
+    }
+
+    private Nodes connect() {
+        var transport = new MemoryTransport(cluster, ParleyException::closed);
+        return new Nodes(settings.withName("client-" + clients.size()), transport, Map.of());
+    }
+
+    private ParleyClient open(Nodes nodes) {
+        var client = new ParleyClient(nodes, calendar, CLOCK_CHECK_INTERVAL);
         clients.add(client);
         return client;
     }
@@ -67,9 +79,33 @@ public final class InMemoryParley implements AutoCloseable {
         }
     }
 
-    /** Moves the clock by which jobs count their periods. A job whose period begins then runs on its own thread. */
+    /**
+     * Moves the clock by which jobs count their periods. A job whose period begins then runs on its own thread.
+     *
+     * @param time up to a hundred years in either direction
+     */
     public void advance(Duration time) {
+        if (time.compareTo(ADVANCE_MAX) > 0 || time.compareTo(ADVANCE_MAX.negated()) < 0) {
+            throw new IllegalArgumentException(
+                    "the clock can move by a hundred years at most, but the time was " + time);
+        }
         cluster.advance(time);
+    }
+
+    /**
+     * Makes a job of {@link ParleyClient#onSchedule} due now, and waits until an instance has run it. The stand-in does not read schedules, so
+     * such a job runs at no other time. The clock moves by a second if the job has already been due in the current one.
+     *
+     * @return false if the job has thrown an exception, which the client logs
+     * @throws IllegalArgumentException if no client has scheduled a job of this name
+     */
+    public boolean makeDue(String job) {
+        try {
+            return calendar.runNow(ownNodes, job);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new ParleyException(ParleyException.Outcome.UNKNOWN, "the thread was interrupted");
+        }
     }
 
     /**
@@ -88,7 +124,7 @@ public final class InMemoryParley implements AutoCloseable {
         cluster.declareDoubtful(path, kind);
     }
 
-    /** Ends all locks, terms and registrations, as a long pause would. Their fences fail at once, and their holders notice within 2 s. */
+    /** Ends all locks, terms, registrations and keys with a TTL, as a long pause would. Their fences fail at once, and their holders notice within 2 s. */
     public void expireLeases() {
         cluster.expireLeases();
     }

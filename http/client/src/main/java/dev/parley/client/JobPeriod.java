@@ -2,9 +2,10 @@ package dev.parley.client;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Divides time into periods of equal length, which are aligned to the Unix epoch. */
-record JobPeriod(Duration length) {
+record JobPeriod(Duration length) implements RecurringJob.Timetable {
     private static final Duration LENGTH_MAX = Duration.ofDays(366);
 
     JobPeriod {
@@ -17,7 +18,20 @@ record JobPeriod(Duration length) {
         return Instant.ofEpochSecond(time.getEpochSecond() - Math.floorMod(time.getEpochSecond(), length.getSeconds()));
     }
 
-    Duration leftAt(Instant time) {
-        return Duration.between(time, startAt(time).plus(length));
+    @Override
+    public RecurringJob.Turn turn(RunClaims claims, RunClaims.Reading reading, HeldLock term) {
+        Instant start = startAt(reading.now());
+        Instant next = start.plus(length);
+        if (reading.isUnclaimed(start)
+                || (reading.startSeconds() == start.getEpochSecond() && claims.isOwed(reading))) {
+            return new RecurringJob.Turn(reading.now(), Optional.of(start), next);
+        }
+        // A job whose period has been made longer would otherwise count as overdue.
+        if (reading.state().equals("done")
+                && reading.last().has("next")
+                && reading.nextSeconds() < next.getEpochSecond()) {
+            claims.announce(reading, next, term);
+        }
+        return new RecurringJob.Turn(reading.now(), Optional.empty(), next);
     }
 }

@@ -2,7 +2,12 @@ package dev.parley.client;
 
 import dev.parley.client.ParleyException.Outcome;
 import dev.parley.client.failover.ClientRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +18,8 @@ import java.util.stream.Stream;
  */
 public final class KeyClient {
     private static final String KEYS = "/v1/kv/";
+    private static final long CONFLICT_PAUSE_MIN_MILLIS = 10;
+    private static final long CONFLICT_PAUSE_MAX_MILLIS = 500;
 
     private final Nodes nodes;
     private final FenceSet fences;
@@ -36,14 +43,21 @@ public final class KeyClient {
 
     /** Reads a key. */
     public Optional<Entry> get(String key) {
-        return nodes.find(ClientRequest.get(KEYS + ClientRequest.path(key)), "no-such-key")
-                .map(reply -> new Entry(
-                        key,
-                        Value.of(reply.body())
-                                .as(reply.headers().firstValue("Content-Type").orElse("")),
-                        reply.number("ETag"),
-                        reply.number("Parley-Create-Revision"),
-                        reply.number("Parley-Version")));
+        return read(key).map(reply -> entry(key, reply));
+    }
+
+    private Optional<NodeReply> read(String key) {
+        return nodes.find(ClientRequest.get(KEYS + ClientRequest.path(key)), "no-such-key");
+    }
+
+    private static Entry entry(String key, NodeReply reply) {
+        return new Entry(
+                key,
+                Value.of(reply.body())
+                        .as(reply.headers().firstValue("Content-Type").orElse("")),
+                reply.number("ETag"),
+                reply.number("Parley-Create-Revision"),
+                reply.number("Parley-Version"));
     }
 
     /** Stores a text. */
@@ -59,6 +73,64 @@ public final class KeyClient {
     /** Stores a value until the lease ends. */
     public long put(String key, Value value, HeldLease lease) {
         return revision(write(putting(key, "?lease=" + lease.id(), value)));
+    }
+
+    /** As {@link #put(String, Value, Duration)}, for a text. */
+    public long put(String key, String text, Duration ttl) {
+        return put(key, Value.of(text), ttl);
+    }
+
+    /**
+     * Stores a value that expires, whether or not this program still runs.
+     *
+     * @param ttl 1 s to 24 h
+     */
+    public long put(String key, Value value, Duration ttl) {
+        return revision(write(putting(key, "?ttl=" + HeldLease.ttlText(ttl), value)));
+    }
+
+    /**
+     * Replaces the value of a key with one that is computed from it, and keeps the key's lease. If somebody else changes the key in between,
+     * the call starts again, until the client's timeout. It never does so after a write whose outcome is unknown.
+     *
+     * @param change gets the current value, which is empty for a missing key. It may be called several times, so it should have no other
+     *     effect. If it throws, nothing is written
+     * @return what was written
+     * @throws ParleyException with the type {@code precondition-failed} if others changed the key during every attempt
+     */
+    public Entry update(String key, Function<Optional<Value>, Value> change) {
+        long deadline = System.nanoTime() + nodes.settings().timeout().toNanos();
+        for (long pauseMax = CONFLICT_PAUSE_MIN_MILLIS;
+                ;
+                pauseMax = Math.min(2 * pauseMax, CONFLICT_PAUSE_MAX_MILLIS)) {
+            Optional<NodeReply> current = read(key);
+            Entry old = current.map(reply -> entry(key, reply)).orElseGet(() -> new Entry(key, Value.of(""), 0, 0, 0));
+            Value value = Objects.requireNonNull(
+                    change.apply(current.map(_ -> old.value())), () -> "the new value of " + key + " is null");
+            String lease = current.flatMap(reply -> reply.headers().firstValue("Parley-Lease"))
+                    .map(id -> "?lease=" + ClientRequest.encode(id))
+                    .orElse("");
+            try {
+                long revision = revision(write(putting(key, lease, value).ifRevision(old.revision())));
+                return new Entry(
+                        key, value, revision, current.isPresent() ? old.createRevision() : revision, old.version() + 1);
+            } catch (ParleyException failure) {
+                if (!isConflict(failure)) {
+                    throw failure;
+                }
+                if (System.nanoTime() - deadline > 0) {
+                    throw failure.withMessage(
+                            "others have changed the key " + key + " during every attempt to update it");
+                }
+            }
+            Nodes.pause(ThreadLocalRandom.current().nextLong(pauseMax));
+        }
+    }
+
+    /** A lease that has ended since the read has deleted the key. */
+    private static boolean isConflict(ParleyException failure) {
+        return failure.outcome() == Outcome.NOT_APPLIED
+                && List.of("precondition-failed", "lease-not-found").contains(failure.type());
     }
 
     /**

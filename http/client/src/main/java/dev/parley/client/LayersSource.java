@@ -58,8 +58,8 @@ final class LayersSource implements BindingSource {
     }
 
     @Override
-    public ValueBinder binder() {
-        return ValueBinder.REQUIRING_MEMBERS;
+    public <T> T bind(BoundState state, Class<T> target) {
+        return ValueBinder.REQUIRING_MEMBERS.bind(state.fragments(), target);
     }
 
     @Override
@@ -168,5 +168,10 @@ final class LayersSource implements BindingSource {
     @Override
     public boolean hasVanished(BoundState lastStable, BoundState next) {
         return keepsValues && requested.hasApplication(lastStable) && !requested.hasApplication(next);
+    }
+
+    @Override
+    public String whatVanished() {
+        return "all entries of the application were deleted";
     }
 }

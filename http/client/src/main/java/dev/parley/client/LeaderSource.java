@@ -19,7 +19,7 @@ final class LeaderSource implements LiveValue.Source<Optional<String>> {
 
     LeaderSource(Nodes nodes, String election) {
         this.nodes = nodes;
-        this.path = HeldLock.Kind.ELECTION.path + ClientRequest.encode(election);
+        this.path = LockRequest.Kind.ELECTION.path(election);
     }
 
     /** Reads the leader once, without a stream. */

@@ -11,6 +11,7 @@ import dev.parley.client.failover.RequestTimeouts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -20,31 +21,39 @@ import tools.jackson.databind.JsonNode;
 final class Nodes {
     private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(5);
 
-    private final ClientSettings settings;
+    private final SettingsValues settings;
     private final Failover failover;
     private final OpenResources resources;
+    private final LockOwners owners;
 
-    Nodes(ClientSettings settings, NodeTransport transport) {
+    /** @param environment the variables of this process */
+    Nodes(SettingsValues settings, NodeTransport transport, Map<String, String> environment) {
         this(
                 settings,
                 new Failover(settings.endpoints(), transport),
-                new OpenResources(transport::close, settings.lockTtl()));
+                new OpenResources(transport::close, settings.lockTtl()),
+                new LockOwners(environment));
     }
 
-    private Nodes(ClientSettings settings, Failover failover, OpenResources resources) {
+    private Nodes(SettingsValues settings, Failover failover, OpenResources resources, LockOwners owners) {
         this.settings = settings;
         this.failover = failover;
         this.resources = resources;
+        this.owners = owners;
     }
 
     /** The same nodes with a short timeout, so that an outage does not hold up a program's start or its end. */
     Nodes briefly() {
         Duration timeout = Collections.min(List.of(BRIEF_TIMEOUT, settings.timeout()));
-        return new Nodes(settings.withTimeout(timeout), failover, resources);
+        return new Nodes(settings.withTimeout(timeout), failover, resources, owners);
     }
 
     OpenResources resources() {
         return resources;
+    }
+
+    LockOwners owners() {
+        return owners;
     }
 
     /** Revokes a lease if a node responds soon, and otherwise leaves it to expire. */
@@ -52,7 +61,7 @@ final class Nodes {
         lease.revoke(briefly().settings.timeout());
     }
 
-    ClientSettings settings() {
+    SettingsValues settings() {
         return settings;
     }
 
@@ -99,6 +108,15 @@ final class Nodes {
 
     Optional<JsonNode> nextChange(ChangeFeed feed) {
         return call(() -> feed.nextOrCompaction(timeouts().attempt()));
+    }
+
+    /** Waits between two attempts of a write that has not been applied. */
+    static void pause(long millis) {
+        try {
+            Failover.pause(millis, false);
+        } catch (RequestFailure interrupted) {
+            throw ParleyException.of(interrupted);
+        }
     }
 
     static <T> T call(Supplier<T> operation) {

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class OpenResources {
     private final Set<BackgroundLoop> loops = ConcurrentHashMap.newKeySet();
     private final Set<TermRunner> runs = ConcurrentHashMap.newKeySet();
+    private final Set<StopCallbacks> stops = ConcurrentHashMap.newKeySet();
     private final Map<Object, Runnable> others = new ConcurrentHashMap<>();
     private final Runnable disconnect;
     private final Duration grace;
@@ -35,6 +36,11 @@ final class OpenResources {
         runs.add(run);
     }
 
+    /** Adds callbacks that must run while their lock is still held. */
+    void add(StopCallbacks callbacks) {
+        stops.add(callbacks);
+    }
+
     /** @throws ParleyException if the client has been closed, after closing the resource */
     void add(Object resource, Runnable close) {
         others.put(resource, close);
@@ -47,6 +53,7 @@ final class OpenResources {
     void remove(Object resource) {
         loops.remove(resource);
         runs.remove(resource);
+        stops.remove(resource);
         others.remove(resource);
     }
 
@@ -66,6 +73,8 @@ final class OpenResources {
                 runs.stream().map(run -> run.stop(grace)).toList();
         loops.forEach(BackgroundLoop::close);
         stopping.forEach(CompletableFuture::join);
+        stops.forEach(StopCallbacks::begin);
+        stops.forEach(StopCallbacks::finish);
         acceptsOthers = false;
         others.values().forEach(Runnable::run);
         others.clear();

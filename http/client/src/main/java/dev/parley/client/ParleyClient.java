@@ -2,7 +2,9 @@ package dev.parley.client;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -19,10 +21,12 @@ public final class ParleyClient implements AutoCloseable {
     private final Nodes nodes;
     private final KeyClient keys;
     private final BindingContext bindings;
+    private final JobCalendar calendar;
     private final Duration clockCheckInterval;
 
     /** @param clockCheckInterval the longest time for which a scheduled job does not look at the cluster's clock */
-    ParleyClient(Nodes nodes, Duration clockCheckInterval) {
+    ParleyClient(Nodes nodes, JobCalendar calendar, Duration clockCheckInterval) {
+        this.calendar = calendar;
         this.clockCheckInterval = clockCheckInterval;
         this.nodes = nodes;
         this.keys = new KeyClient(nodes);
@@ -35,7 +39,9 @@ public final class ParleyClient implements AutoCloseable {
      * @throws IllegalArgumentException when a certificate cannot be used
      */
     public static ParleyClient of(ClientSettings settings) {
-        return new ParleyClient(new Nodes(settings, new HttpClientTransport(settings)), CLOCK_CHECK_INTERVAL);
+        var values = (SettingsValues) settings;
+        var nodes = new Nodes(values, new HttpClientTransport(values), System.getenv());
+        return new ParleyClient(nodes, new NodeCalendar(), CLOCK_CHECK_INTERVAL);
     }
 
     /** A client of these nodes, such as {@code https://10.0.0.1:7070}. */
@@ -62,25 +68,19 @@ public final class ParleyClient implements AutoCloseable {
         return HeldLease.grant(nodes, ttl);
     }
 
-    /**
-     * Acquires a lock that only one program can hold.
-     *
-     * @param wait how long to queue for it
-     * @return empty when others held it all the time
-     */
-    public Optional<HeldLock> lock(String name, Duration wait) {
-        return HeldLock.lock(nodes, name, wait);
+    /** Exclusive and shared locks, semaphores and elections. */
+    public LockClient locks() {
+        return new LockClient(nodes);
     }
 
-    /**
-     * Stands for election.
-     *
-     * @param value what others see of the leader, such as its address; up to 4,096 bytes
-     * @param wait how long to stand
-     * @return the leadership, or empty when others led all the time
-     */
+    /** As {@link LockClient#exclusive}, but returns empty if others held the name all the time. */
+    public Optional<HeldLock> lock(String name, Duration wait) {
+        return LockRequest.exclusive(name).tryAcquire(nodes, wait);
+    }
+
+    /** As {@link LockClient#lead}, but returns empty if others held the name all the time. */
     public Optional<HeldLock> lead(String election, String value, Duration wait) {
-        return HeldLock.lead(nodes, election, value, wait);
+        return LockRequest.election(election, value).tryAcquire(nodes, wait);
     }
 
     /** The value of who leads an election; empty when nobody does. */
@@ -99,13 +99,13 @@ public final class ParleyClient implements AutoCloseable {
 
     /**
      * Runs a task on one of the instances that make this call. The instance campaigns in the election of this name, and runs the task on a
-     * thread of its own whenever it wins. When the task returns or throws, the instance resigns, and campaigns again after a pause.
+     * thread of its own whenever it wins. If the task returns, the instance keeps its term. If the task throws or {@linkplain
+     * HeldLock#close closes the term}, the instance resigns, and campaigns again after a pause.
      *
      * @throws ParleyException if a node refuses the campaign. During an outage, the call returns after 5 s, and the campaign goes on
      */
     public Registration singleton(String name, SingletonTask task) {
-        ClientSettings.requireName("the name of a singleton", name);
-        var campaign = new SingletonCampaign(nodes, name, (term, loop) -> task.run(term));
+        var campaign = new SingletonCampaign(nodes, name, new SingletonWork(nodes, task));
         return new BackgroundLoop(nodes, "singleton " + name, campaign).startDespiteOutage();
     }
 
@@ -117,14 +117,39 @@ public final class ParleyClient implements AutoCloseable {
      * @param period whole seconds, up to 366 days. Periods are aligned to the Unix epoch, and follow the nodes' clocks
      */
     public Registration oncePer(String name, Duration period, Runnable job) {
-        return oncePer(name, period, (start, term) -> job.run());
+        return oncePer(name, period, ignoringArguments(job));
     }
 
     /** As {@link #oncePer(String, Duration, Runnable)}, for a job that needs the start of its period, or the term to fence its writes. */
     public Registration oncePer(String name, Duration period, BiConsumer<Instant, HeldLock> job) {
-        var schedule = new PeriodicJob(nodes, name, new JobPeriod(period), job, clockCheckInterval);
-        return new BackgroundLoop(nodes, "job " + name, new SingletonCampaign(nodes, name, schedule))
-                .startDespiteOutage();
+        return startJob(name, new JobPeriod(period), job);
+    }
+
+    /**
+     * As {@link #oncePer(String, Duration, Runnable)}, but at the times of a cron schedule. A new or changed schedule first runs at its next
+     * time. Of the times that were missed while no instance ran, the latest is made up.
+     *
+     * @param schedule such as {@code 0 2 * * *} for every day at 02:00
+     * @throws ParleyException if a node refuses the schedule, or if the nodes are too old to compute its times
+     */
+    public Registration onSchedule(String name, String schedule, ZoneId zone, Runnable job) {
+        return onSchedule(name, schedule, zone, ignoringArguments(job));
+    }
+
+    /** As {@link #onSchedule(String, String, ZoneId, Runnable)}, for a job that needs its due time, or the term to fence its writes. */
+    public Registration onSchedule(String name, String schedule, ZoneId zone, BiConsumer<Instant, HeldLock> job) {
+        return startJob(name, new CronTimetable(nodes, calendar, new JobCalendar.Schedule(name, schedule, zone)), job);
+    }
+
+    private Registration startJob(String name, RecurringJob.Timetable timetable, BiConsumer<Instant, HeldLock> job) {
+        var campaign =
+                new SingletonCampaign(nodes, name, new RecurringJob(nodes, name, timetable, job, clockCheckInterval));
+        return new BackgroundLoop(nodes, "job " + name, campaign).startDespiteOutage();
+    }
+
+    private static BiConsumer<Instant, HeldLock> ignoringArguments(Runnable job) {
+        Objects.requireNonNull(job, "the job is null");
+        return (_, _) -> job.run();
     }
 
     /**
@@ -136,12 +161,12 @@ public final class ParleyClient implements AutoCloseable {
      * @throws ParleyException without running the job, also if {@code due} is more than a minute ahead of the node's clock
      */
     public boolean runOnce(String name, Instant due, Runnable job) {
-        return runOnce(name, RunSchedule.single(now -> due), term -> job.run());
+        return runOnce(name, RunTimes.single(now -> due), term -> job.run());
     }
 
     /** As {@link #runOnce(String, Instant, Runnable)}, for the current period as {@link #oncePer} counts it. */
     public boolean runOnce(String name, Duration period, Runnable job) {
-        return runOnce(name, RunSchedule.single(new JobPeriod(period)::startAt), term -> job.run());
+        return runOnce(name, RunTimes.single(new JobPeriod(period)::startAt), term -> job.run());
     }
 
     /**
@@ -149,7 +174,7 @@ public final class ParleyClient implements AutoCloseable {
      * run is overdue. The job gets the term to fence its writes.
      */
     public boolean runOnce(String name, RunSchedule schedule, Consumer<HeldLock> job) {
-        return new SingleRun(nodes, name, schedule).attempt(job);
+        return new SingleRun(nodes, name, (RunTimes) schedule).attempt(job);
     }
 
     /**
@@ -208,8 +233,8 @@ public final class ParleyClient implements AutoCloseable {
      * <p>Each value is made into a {@code type} and given to {@code apply}. If one of them throws, the value that was there before stays. The
      * cluster is told in both cases, with the reason, so that a gradual roll-out of a bad value stops.
      *
-     * @param path of one value; or, with a slash at its end, of all values below it, which become the fields of one object. Without any value
-     *     the object is empty
+     * @param path of an entry or, if there is no such entry or the path ends with a slash, of a folder, whose entries become the fields of
+     *     one object. If nothing is stored there, the call throws, unless the path ends with a slash and the type has a default for everything
      * @param type a record, whose constructor may refuse values; fields that it does not have are ignored. A component
      *     without a value is null or an empty {@code Optional}; a primitive one is refused
      * @param apply takes a value over, for example by resizing a pool; the first one before this method returns, later ones on a thread of

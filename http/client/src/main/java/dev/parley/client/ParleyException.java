@@ -54,6 +54,16 @@ public final class ParleyException extends RuntimeException {
         return new ParleyException(Outcome.NOT_APPLIED, "the client has been closed");
     }
 
+    static ParleyException unavailable(String message) {
+        return new ParleyException(Outcome.NOT_APPLIED, message, MissingNode.getInstance(), 503);
+    }
+
+    /** The refusal that a node would give to a client that has waited in vain. */
+    static ParleyException held(String message) {
+        JsonNode problem = NodeReply.JSON.createObjectNode().put("type", "urn:parley:problem:lock-held");
+        return new ParleyException(Outcome.NOT_APPLIED, message, problem, 409);
+    }
+
     ParleyException withMessage(String message) {
         return new ParleyException(outcome, message, problem(), status);
     }
@@ -73,6 +83,10 @@ public final class ParleyException extends RuntimeException {
     /** Whether a node refused the request for a reason that neither time nor a renewed token removes. */
     boolean isRefusal() {
         return status >= 400 && status < 500 && status != 401 && status != 429;
+    }
+
+    boolean isNotFound() {
+        return status == 404;
     }
 
     boolean isDenied() {
@@ -96,6 +110,14 @@ public final class ParleyException extends RuntimeException {
     /** The permission for whose lack the request was refused, such as {@code write lock indexer}. */
     public Optional<String> missingPermission() {
         return Optional.ofNullable(problem().path("missing").stringValue(null));
+    }
+
+    /**
+     * For the type {@code lock-held}, what holds the name: a {@code lock}, {@code semaphore}, {@code election} or {@code process}. Singletons
+     * and jobs are elections. Empty if the node does not say, as version 1.5 does not.
+     */
+    public Optional<String> heldAs() {
+        return Optional.ofNullable(problem().path("held_as").stringValue(null));
     }
 
     /** The kind of a change that was refused as doubtful. To make the change anyway, pass it to {@link ClusterConfig#allowing}. */

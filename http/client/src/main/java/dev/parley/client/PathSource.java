@@ -24,11 +24,21 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Follows one path, or all paths below a prefix, with a watch. The revision of a state is the one that last changed its values. */
+/**
+ * Follows an entry or a folder with a watch. The revision of a state is the one that last changed its values.
+ *
+ * <p>A path without a slash at its end stands for whichever of the two exists. The source looks for the other one whenever it has no values.
+ * A state without any fragment means that the program should keep what it has. A folder that is empty while its service, which is the first
+ * name of the path, still has entries is an empty object instead.
+ */
 final class PathSource implements BindingSource {
     private final Nodes nodes;
     private final String path;
 
+    /** What is watched: the path, or the folder of that name, which ends with a slash. */
+    private String scope;
+
+    private boolean isEmptyInLiveService;
     private SortedMap<String, JsonNode> values = new TreeMap<>();
     private long revision;
 
@@ -44,10 +54,10 @@ final class PathSource implements BindingSource {
     private volatile Optional<ChangeFeed> feed = Optional.empty();
     private volatile boolean closed;
 
-    /** @param path a prefix if it ends with a slash */
     PathSource(Nodes nodes, String path) {
         this.nodes = nodes;
         this.path = path;
+        this.scope = path;
     }
 
     @Override
@@ -56,8 +66,29 @@ final class PathSource implements BindingSource {
     }
 
     @Override
-    public ValueBinder binder() {
-        return ValueBinder.PASSING_NULL;
+    public <T> T bind(BoundState state, Class<T> type) {
+        if (path.endsWith("/") && state.fragments().stream().allMatch(this::isEmptyFolder)) {
+            return ValueBinder.defaultsOf(type)
+                    .orElseThrow(() -> new IllegalArgumentException("nothing is stored below " + path));
+        }
+        if (state.fragments().isEmpty()) {
+            throw new IllegalArgumentException("nothing is stored at " + path + " or below it");
+        }
+        return ValueBinder.PASSING_NULL.bind(state.fragments(), type);
+    }
+
+    @Override
+    public boolean hasVanished(BoundState lastStable, BoundState next) {
+        return next.fragments().isEmpty() && !lastStable.fragments().stream().allMatch(this::isEmptyFolder);
+    }
+
+    private boolean isEmptyFolder(JsonNode fragment) {
+        return path.endsWith("/") && fragment.isEmpty();
+    }
+
+    @Override
+    public String whatVanished() {
+        return "all entries of " + path + " were deleted";
     }
 
     /** Makes the watch behave like a long poll. */
@@ -68,12 +99,17 @@ final class PathSource implements BindingSource {
             return unchanged;
         }
         if (!isFollowing || !request.etag().equals(Long.toString(states))) {
-            return reply(openWatch(selector(), timeout), timeout);
+            return reply(locate("", timeout), timeout);
         }
-        return awaitChange(request.hold())
-                .map(change -> reply(
-                        change.has("compacted_revision") ? openWatch(selector(), timeout) : apply(change), timeout))
-                .orElse(unchanged);
+        Optional<JsonNode> change = awaitChange(request.hold());
+        if (change.isEmpty()) {
+            return values.isEmpty() && hasOtherShape("", timeout) ? reply(locate("", timeout), timeout) : unchanged;
+        }
+        if (change.get().has("compacted_revision")) {
+            return reply(locate("", timeout), timeout);
+        }
+        long storeRevision = apply(change.get());
+        return reply(values.isEmpty() ? locate("", timeout) : storeRevision, timeout);
     }
 
     private PollReply<BoundState> reply(long storeRevision, Duration timeout) {
@@ -85,13 +121,61 @@ final class PathSource implements BindingSource {
     @Override
     public BoundState readStable(Duration timeout) {
         try (var anonymous = new PathSource(nodes, path)) {
-            anonymous.openWatch(selector() + "&client=", timeout);
+            anonymous.locate("&client=", timeout);
             return anonymous.state();
         }
     }
 
     private String selector() {
-        return (isPrefix() ? "prefix=" : "path=") + ClientRequest.encode(path);
+        return (isPrefix() ? "prefix=" : "path=") + ClientRequest.encode(scope);
+    }
+
+    /**
+     * Opens the watch on the entry or the folder, whichever has values, and returns the store's revision.
+     *
+     * @param viewer further parameters, which decide whose roll-outs are visible
+     */
+    private long locate(String viewer, Duration timeout) {
+        try {
+            long storeRevision = openWatch(selector() + viewer, timeout);
+            if (!values.isEmpty() || !hasOtherShape(viewer, timeout)) {
+                isEmptyInLiveService = values.isEmpty() && isServiceAlive(viewer, timeout);
+                return storeRevision;
+            }
+        } catch (ParleyException failure) {
+            // The client may have the permission for only one of the two, and no folder can be watched within an entry.
+            if (!failure.isRefusal() || !hasOtherShape(viewer, timeout)) {
+                throw failure;
+            }
+        }
+        scope = otherShape();
+        return openWatch(selector() + viewer, timeout);
+    }
+
+    private String otherShape() {
+        return isPrefix() ? path : path + "/";
+    }
+
+    private boolean hasOtherShape(String viewer, Duration timeout) {
+        return !path.endsWith("/") && hasEntries(otherShape(), viewer, timeout);
+    }
+
+    private boolean isServiceAlive(String viewer, Duration timeout) {
+        String service = path.substring(0, path.indexOf('/') + 1);
+        return path.endsWith("/") && !service.equals(path) && hasEntries(service, viewer, timeout);
+    }
+
+    /** Returns false if the client may not look. */
+    private boolean hasEntries(String entryOrFolder, String viewer, Duration timeout) {
+        try (var probe = new PathSource(nodes, entryOrFolder)) {
+            probe.openWatch(probe.selector() + viewer, timeout);
+            return !probe.values.isEmpty();
+        } catch (ParleyException failure) {
+            if (failure.isRefusal()) {
+                return false;
+            }
+            throw failure;
+        }
     }
 
     private Set<Long> rolloutsAt(long storeRevision, Duration timeout) {
@@ -186,14 +270,15 @@ final class PathSource implements BindingSource {
     }
 
     private BoundState state() {
-        List<JsonNode> fragments = isPrefix() && !values.isEmpty() ? List.of(tree()) : List.copyOf(values.values());
-        return new BoundState(revision, fragments, Map.of(path, Long.toString(revision)), Set.of());
+        boolean isObject = isPrefix() && (!values.isEmpty() || isEmptyInLiveService);
+        List<JsonNode> fragments = isObject ? List.of(tree()) : List.copyOf(values.values());
+        return new BoundState(revision, fragments, Map.of(scope, Long.toString(revision)), Set.of());
     }
 
     private JsonNode tree() {
         ObjectNode root = NodeReply.JSON.createObjectNode();
         values.forEach((at, value) -> {
-            String[] names = at.substring(path.length()).split("/", -1);
+            String[] names = at.substring(scope.length()).split("/", -1);
             ObjectNode object = root;
             for (int i = 0; i < names.length - 1; i++) {
                 object = object.withObjectProperty(names[i]);
@@ -204,7 +289,7 @@ final class PathSource implements BindingSource {
     }
 
     private boolean isPrefix() {
-        return path.endsWith("/");
+        return scope.endsWith("/");
     }
 
     @Override

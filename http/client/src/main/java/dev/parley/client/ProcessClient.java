@@ -90,6 +90,6 @@ public final class ProcessClient {
     }
 
     private static String checked(String name) {
-        return ClientSettings.requireName("the name of a singleton", name);
+        return Names.requirePlain("the name of a singleton", name);
     }
 }

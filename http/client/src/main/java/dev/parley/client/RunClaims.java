@@ -40,6 +40,16 @@ final class RunClaims {
             return last.path("start").asLong(0);
         }
 
+        /** 0 if the record announces no next run. */
+        long nextSeconds() {
+            return last.path("next").asLong(0);
+        }
+
+        /** The earliest time at which a schedule may have the next run. */
+        Instant firstOpenTime() {
+            return Instant.ofEpochSecond(Math.max(startSeconds() + 1, nextSeconds()));
+        }
+
         String state() {
             return last.path("state").asString("");
         }
@@ -67,7 +77,7 @@ final class RunClaims {
 
     RunClaims(Nodes nodes, String name) {
         this.nodes = nodes;
-        this.name = ClientSettings.requireName("the name of a job", name);
+        this.name = Names.requireSegment(name);
         this.key = "once-per/" + name;
     }
 
@@ -110,8 +120,7 @@ final class RunClaims {
         Optional<Claim> claim = Optional.empty();
         if (reading.isUnclaimed(start)) {
             claim = write(reading.revision(), newRun(reading, start, next), term);
-        } else if (reading.startSeconds() == start.getEpochSecond()
-                && reading.last().path("claim").asString("").equals(claimId)) {
+        } else if (reading.startSeconds() == start.getEpochSecond() && isOwed(reading)) {
             // A node considers a run dead if its term has ended, so the key must name the current term.
             claim = reading.last().path("term").asLong(0) == term.token()
                     ? Optional.of(new Claim(reading.revision(), reading.last()))
@@ -121,6 +130,11 @@ final class RunClaims {
             claimId = UUID.randomUUID().toString();
         }
         return claim;
+    }
+
+    /** Whether the key shows a claim of this instance whose write had an unknown outcome, so that its run is still to do. */
+    boolean isOwed(Reading reading) {
+        return reading.last().path("claim").asString("").equals(claimId);
     }
 
     private ObjectNode newRun(Reading reading, Instant start, Optional<Instant> next) {
@@ -145,17 +159,20 @@ final class RunClaims {
                 : Optional.empty();
     }
 
-    /** Corrects the next due time of a job whose period has been made longer, which would otherwise count as overdue. */
-    void postpone(Reading reading, Instant next, HeldLock term) {
-        if (reading.state().equals("done")
-                && reading.last().path("next").asLong(Long.MAX_VALUE) < next.getEpochSecond()) {
-            new KeyClient(nodes)
-                    .fencedBy(term)
-                    .putIf(
-                            key,
-                            reading.revision(),
-                            valueOf(reading.last().deepCopy().put("next", next.getEpochSecond())));
-        }
+    /** Records that a job which has never run is scheduled from now on. */
+    void announceFirst(Instant now, Instant next, HeldLock term) {
+        ObjectNode record = NodeReply.JSON
+                .createObjectNode()
+                .put("start", now.getEpochSecond())
+                .put("instance", nodes.settings().name())
+                .put("state", "scheduled");
+        announce(new Reading(now, 0, record), next, term);
+    }
+
+    /** Corrects the next due time, unless the key has changed since it was read. */
+    void announce(Reading reading, Instant next, HeldLock term) {
+        ObjectNode record = reading.last().deepCopy().put("next", next.getEpochSecond());
+        new KeyClient(nodes).fencedBy(term).putIf(key, reading.revision(), valueOf(record));
     }
 
     /**

@@ -34,7 +34,7 @@ final class ServiceEntry implements BackgroundLoop.Activity {
     }
 
     static String prefix(String service) {
-        return "services/" + ClientSettings.requireName("the name of a service", service) + "/";
+        return "services/" + Names.requirePlain("the name of a service", service) + "/";
     }
 
     @Override

@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 final class SingleRun {
     private final Nodes nodes;
     private final String name;
-    private final RunSchedule schedule;
+    private final RunTimes schedule;
     private final RunClaims claims;
     private boolean isDone;
 
-    SingleRun(Nodes nodes, String name, RunSchedule schedule) {
+    SingleRun(Nodes nodes, String name, RunTimes schedule) {
         this.nodes = nodes;
         this.name = name;
         this.schedule = schedule;
@@ -28,7 +28,7 @@ final class SingleRun {
             throw claims.notRun("it is due at " + start + ", but the node's time is only " + reading.now());
         }
         Optional<HeldLock> term = reading.isUnclaimed(start)
-                ? HeldLock.lead(nodes, name, nodes.settings().name(), Duration.ZERO)
+                ? LockRequest.election(name, nodes.settings().name()).campaign(nodes, Duration.ZERO)
                 : Optional.empty();
         if (term.isEmpty()) {
             return false;

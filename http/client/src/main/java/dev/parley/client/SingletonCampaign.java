@@ -14,7 +14,7 @@ final class SingletonCampaign implements BackgroundLoop.Activity {
     }
 
     private final Nodes nodes;
-    private final String name;
+    private final LockRequest candidacy;
     private final Work work;
 
     /** The term that this instance has won and has not resigned yet. */
@@ -22,20 +22,20 @@ final class SingletonCampaign implements BackgroundLoop.Activity {
 
     SingletonCampaign(Nodes nodes, String name, Work work) {
         this.nodes = nodes;
-        this.name = name;
+        this.candidacy = LockRequest.election(name, nodes.settings().name());
         this.work = work;
     }
 
     @Override
     public void begin() {
         work.checkAccess();
-        won = HeldLock.lead(nodes.briefly(), name, nodes.settings().name(), Duration.ZERO);
+        won = candidacy.campaign(nodes.briefly(), Duration.ZERO);
     }
 
     @Override
     public void step(BackgroundLoop loop) throws Exception {
-        Optional<HeldLock> term = won.filter(HeldLock::isHeld)
-                .or(() -> HeldLock.lead(nodes, name, nodes.settings().name(), InstanceSession.FOREVER));
+        Optional<HeldLock> term =
+                won.filter(HeldLock::isHeld).or(() -> candidacy.campaign(nodes, InstanceSession.FOREVER));
         won = term;
         if (term.isPresent() && loop.isRunning()) {
             serve(term.get(), loop);
@@ -60,8 +60,18 @@ final class SingletonCampaign implements BackgroundLoop.Activity {
     }
 
     @Override
+    public void stop() {
+        won.ifPresent(term -> term.stops().begin());
+    }
+
+    @Override
+    public boolean dependsOnCurrentThread() {
+        return won.filter(term -> term.stops().isCalling()).isPresent();
+    }
+
+    @Override
     public void end() {
-        won.ifPresent(term -> term.lease().revoke());
+        won.ifPresent(HeldLock::revoke);
         forgetTerm();
     }
 

@@ -4,7 +4,8 @@ package dev.parley.client;
 @FunctionalInterface
 public interface SingletonTask {
     /**
-     * Works until the thread is interrupted, which happens when the term is lost or the singleton is closed.
+     * Either works until the thread is interrupted, which happens when the term is lost or the singleton is closed, or starts the work,
+     * registers {@linkplain HeldLock#onStop what stops it}, and returns. Returning does not end the term.
      *
      * @param term the leadership, with which the task should {@linkplain KeyClient#fencedBy fence} its writes
      */

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs all work under a term: singletons, periodic jobs and single runs. It interrupts the work when the term is lost, and resigns only
- * after the work has ended. The thread that creates a runner does the work.
+ * Runs all work under a term: singletons, periodic jobs and single runs. It interrupts the work when the term is lost or another thread
+ * closes it, and resigns only after the work and the term's stop callbacks have ended. The thread that creates a runner does the work.
  */
 final class TermRunner {
     interface Body<E extends Exception> {
@@ -25,12 +25,19 @@ final class TermRunner {
     }
 
     <E extends Exception> void run(Body<E> work) throws E {
+        term.adopt();
         term.lost().thenRun(this::onLoss);
+        term.closedBy().thenAccept(closer -> {
+            if (closer != worker) {
+                interrupt();
+            }
+        });
         try {
             work.run();
         } finally {
             end();
-            term.lease().revoke();
+            term.stops().finish();
+            term.revoke();
             resigned.complete(true);
         }
     }
@@ -59,10 +66,11 @@ final class TermRunner {
 
     /** Interrupts the work. The result completes when the runner has resigned, or after the grace period. */
     CompletableFuture<Boolean> stop(Duration grace) {
-        if (Thread.currentThread() == worker) {
+        if (Thread.currentThread() == worker || term.stops().isCalling()) {
             return CompletableFuture.completedFuture(false);
         }
         interrupt();
+        term.stops().begin();
         return resigned.completeOnTimeout(false, grace.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -165,8 +165,8 @@ class CallFailuresTest {
         try (var node = FakeNode.start(lostResponse, FakeNode.problem(401, "unauthenticated"));
                 var elsewhere = new InMemoryParley()) {
             HeldLock term = elsewhere.client().lead("report", "", Duration.ZERO).orElseThrow();
-            ClientSettings settings = ClientSettings.of(node.url());
-            var nodes = new Nodes(settings, new HttpClientTransport(settings));
+            SettingsValues settings = SettingsValues.of(node.url());
+            var nodes = new Nodes(settings, new HttpClientTransport(settings), Map.of());
             var claims = new RunClaims(nodes, "report");
             Instant start = Instant.ofEpochSecond(60);
 
@@ -187,8 +187,10 @@ class CallFailuresTest {
     void aLeaderThatHasBeenReplacedClaimsNoRun() {
         var cluster = new MemoryCluster(Clock.systemUTC());
         var nodes = new Nodes(
-                ClientSettings.of("in-memory.invalid"), new MemoryTransport(cluster, ParleyException::closed));
-        try (var parley = new ParleyClient(nodes, Duration.ofMinutes(1))) {
+                SettingsValues.of("in-memory.invalid"),
+                new MemoryTransport(cluster, ParleyException::closed),
+                Map.of());
+        try (var parley = new ParleyClient(nodes, new NodeCalendar(), Duration.ofMinutes(1))) {
             HeldLock term = parley.lead("report", "", Duration.ZERO).orElseThrow();
             var claims = new RunClaims(nodes, "report");
             RunClaims.Reading reading = claims.read();

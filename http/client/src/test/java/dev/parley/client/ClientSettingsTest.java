@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ClientSettingsTest {
     @Test
     void theEnvironmentOfTheCommandLineHolds() {
-        ClientSettings settings = ClientSettings.fromEnvironment(Map.of(
+        SettingsValues settings = SettingsValues.fromEnvironment(Map.of(
                 "PARLEY_ENDPOINT",
                 "https://10.0.0.1:7070/, n2:7070",
                 "PARLEY_CA_FILE",
@@ -24,38 +24,38 @@ class ClientSettingsTest {
                 ""));
         assertEquals(List.of(URI.create("https://10.0.0.1:7070"), URI.create("https://n2:7070")), settings.endpoints());
         assertEquals(
-                new ClientSettings.Files(
+                new SettingsValues.Files(
                         Optional.empty(),
                         new ClientCertificates(
                                 Optional.of(Path.of("ca.pem")), Optional.empty(), Optional.empty(), Optional.empty())),
                 settings.files());
         assertEquals(
                 List.of(URI.create("http://127.0.0.1:7070")),
-                ClientSettings.fromEnvironment(Map.of("PARLEY_ENDPOINT", "")).endpoints());
+                SettingsValues.fromEnvironment(Map.of("PARLEY_ENDPOINT", "")).endpoints());
     }
 
     @Test
     void aCaFileOrACertificateMakesHttpsTheDefaultScheme() {
-        ClientSettings plain = ClientSettings.of("n1:7070", "http://n2:7070");
+        SettingsValues plain = SettingsValues.of("n1:7070", "http://n2:7070");
         Path file = Path.of("a.pem");
 
         assertEquals(
                 "[http://n1:7070, http://n2:7070]",
                 plain.withAccessFile(file).endpoints().toString());
-        for (ClientSettings secure :
+        for (SettingsValues secure :
                 List.of(plain.withCaFile(file), plain.withCertificateFile(file).withName("a"))) {
             assertEquals("[https://n1:7070, http://n2:7070]", secure.endpoints().toString());
         }
         assertEquals(
                 List.of(URI.create("https://127.0.0.1:7070")),
-                ClientSettings.fromEnvironment(Map.of("PARLEY_CA_FILE", "a.pem"))
+                SettingsValues.fromEnvironment(Map.of("PARLEY_CA_FILE", "a.pem"))
                         .endpoints());
     }
 
     @Test
     void theEnvironmentNamesTheInstance() {
-        ClientSettings settings =
-                ClientSettings.fromEnvironment(Map.of("PARLEY_CLIENT", " web-1, zone=a,version=1.0+7,\r\n"));
+        SettingsValues settings =
+                SettingsValues.fromEnvironment(Map.of("PARLEY_CLIENT", " web-1, zone=a,version=1.0+7,\r\n"));
 
         assertEquals("web-1,version=1.0+7,zone=a", HttpClientTransport.identity(settings));
         assertEquals(
@@ -64,15 +64,15 @@ class ClientSettingsTest {
         for (String malformed : List.of("web 1", "web-1,zone", "zone=a")) {
             assertThrows(
                     IllegalArgumentException.class,
-                    () -> ClientSettings.fromEnvironment(Map.of("PARLEY_CLIENT", malformed)));
+                    () -> SettingsValues.fromEnvironment(Map.of("PARLEY_CLIENT", malformed)));
         }
     }
 
     @Test
     void whatCannotBeMeantIsRefused() {
-        ClientSettings settings = ClientSettings.of("n1:7070");
+        SettingsValues settings = SettingsValues.of("n1:7070");
         for (String endpoint : List.of("", "ftp://n1:7070", "http://", "n 1:7070")) {
-            assertThrows(IllegalArgumentException.class, () -> ClientSettings.of(endpoint), endpoint);
+            assertThrows(IllegalArgumentException.class, () -> SettingsValues.of(endpoint), endpoint);
         }
         assertThrows(IllegalArgumentException.class, ClientSettings::of);
         assertThrows(IllegalArgumentException.class, () -> settings.withName("web 17"));
@@ -86,14 +86,14 @@ class ClientSettingsTest {
 
     @Test
     void kubernetesLabelsAreAccepted() {
-        ClientSettings settings = ClientSettings.of("localhost:7070").withLabel("topology.kubernetes.io/zone", "eu-1a");
+        SettingsValues settings = SettingsValues.of("localhost:7070").withLabel("topology.kubernetes.io/zone", "eu-1a");
 
         assertEquals(Map.of("topology.kubernetes.io/zone", "eu-1a"), settings.labels());
     }
 
     @Test
     void anUnderscoreInAHostNameIsNamedAsTheCause() {
-        var refusal = assertThrows(IllegalArgumentException.class, () -> ClientSettings.of("http://shop_parley:7070"));
+        var refusal = assertThrows(IllegalArgumentException.class, () -> SettingsValues.of("http://shop_parley:7070"));
 
         assertTrue(String.valueOf(refusal.getMessage()).contains("underscore"), refusal::getMessage);
     }

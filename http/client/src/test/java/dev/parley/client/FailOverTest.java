@@ -233,9 +233,10 @@ class FailOverTest {
 
     @Test
     void aRenewalLeavesANodeThatPassesProbesButDoesNotAnswer() {
-        try (var stuck = FakeNode.start(FakeNode.of(201, "{\"lease\":\"7\",\"token\":7}"), exchange -> {});
+        try (var stuck = FakeNode.start(FakeNode.of(202, "{\"lease\":\"7\"}"), exchange -> {});
                 var healthy = FakeNode.start(FakeNode.of(200, "{\"lease\":\"7\",\"token\":7}"));
-                HeldLock lock = client(stuck, healthy).lock("a", Duration.ZERO).orElseThrow()) {
+                HeldLock lock =
+                        client(stuck, healthy).lock("a", Duration.ofMinutes(1)).orElseThrow()) {
             assertEquals(7, lock.token());
             assertTrue(healthy.requests().contains("POST /v1/leases/7:keepalive"));
         }

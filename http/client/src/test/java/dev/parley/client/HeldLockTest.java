@@ -6,9 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class HeldLockTest {
@@ -69,10 +74,63 @@ final class HeldLockTest {
 
     @Test
     void aGrantThatEndedBeforeItArrivedIsNotHandedToTheProgram() {
-        try (var node = FakeNode.start(granted(7), FakeNode.problem(409, "fenced"), granted(9), OK);
+        try (var node = FakeNode.start(QUEUED, OK, granted(7), FakeNode.problem(409, "fenced"), granted(9), OK);
                 var parley = client(node, Duration.ofHours(1))) {
             assertEquals(9, parley.lock("build", WAIT).orElseThrow().token());
-            assertEquals(List.of(ACQUIRE, RENEW, ACQUIRE, RENEW), node.requests());
+            assertEquals(List.of(ACQUIRE, RENEW, ACQUIRE, RENEW, ACQUIRE), node.requests());
+        }
+    }
+
+    @Test
+    void aGrantThatWasSlowToArriveIsRenewedFirst() {
+        FakeNode.Answer slow = exchange -> {
+            CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(400, TimeUnit.MILLISECONDS))
+                    .join();
+            granted(7).to(exchange);
+        };
+        try (var node = FakeNode.start(slow, FakeNode.problem(409, "fenced"));
+                var parley = client(node, Duration.ofSeconds(3))) {
+            assertEquals(Optional.empty(), parley.lock("build", Duration.ZERO));
+        }
+    }
+
+    @Test
+    void anEndlessWaitOutlastsAnOutageThatHasBegunBeforeIt() {
+        var attempts = new AtomicInteger();
+        FakeNode.Answer outage = exchange ->
+                (attempts.incrementAndGet() < 8 ? FakeNode.problem(503, "no-quorum") : granted(7)).to(exchange);
+        try (var node = FakeNode.start(outage);
+                var parley = ParleyClient.of(ClientSettings.of(node.url()).withTimeout(Duration.ofSeconds(1)))) {
+            assertEquals(
+                    7,
+                    parley.locks()
+                            .exclusive("build", ChronoUnit.FOREVER.getDuration())
+                            .token());
+        }
+    }
+
+    @Test
+    void theProgramOfAProcessSendsItsFenceForItsOwnNameAndFailsOnceItHasEnded() {
+        List<String> fences = new CopyOnWriteArrayList<>();
+        FakeNode.Answer fenced = exchange -> {
+            String fence = exchange.getRequestHeaders().getFirst("Parley-Fence");
+            fences.add(String.valueOf(fence));
+            FakeNode.problem(409, fence == null ? "lock-held" : "fenced").to(exchange);
+        };
+        try (var node = FakeNode.start(fenced)) {
+            var settings = SettingsValues.of(node.url());
+            var nodes = new Nodes(
+                    settings,
+                    new HttpClientTransport(settings),
+                    Map.of("PARLEY_PROCESS", "build", "PARLEY_TOKEN", "4"));
+            try (var parley = new ParleyClient(nodes, new NodeCalendar(), WAIT)) {
+                assertEquals(Optional.empty(), parley.lock("other", Duration.ZERO));
+                assertEquals(
+                        "fenced",
+                        assertThrows(ParleyException.class, () -> parley.lock("build", WAIT))
+                                .type());
+                assertEquals(List.of("null", "process/build:4"), fences);
+            }
         }
     }
 

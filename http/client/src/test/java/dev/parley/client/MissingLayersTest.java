@@ -88,7 +88,7 @@ class MissingLayersTest {
     }
 
     private ConfigBinding<Pool> bindKeeping() {
-        return app("prod").keepingValuesIfDeleted().bind("db/", Pool.class);
+        return app("prod").bind("db/", Pool.class);
     }
 
     @Test
@@ -102,9 +102,9 @@ class MissingLayersTest {
     }
 
     @Test
-    void byDefaultTheDeletionOfTheApplicationArrivesWithAWarning() throws InterruptedException {
+    void onRequestTheDeletionOfTheApplicationArrivesWithAWarning() throws InterruptedException {
         serve(true, 20, SHARED, OWN);
-        try (ConfigBinding<Pool> pool = app("prod").bind("db/", Pool.class)) {
+        try (ConfigBinding<Pool> pool = app("prod").followingEveryDeletion().bind("db/", Pool.class)) {
             serve(true, 1, SHARED);
             assertOutcome("healthy", 1, pool);
         }

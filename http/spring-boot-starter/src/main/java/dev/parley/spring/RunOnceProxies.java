@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,10 @@ import org.springframework.util.ReflectionUtils;
 @SuppressWarnings("serial") // Spring's base class is serializable, but post-processors are never serialized.
 final class RunOnceProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton, SchedulingConfigurer {
+    /** A node would refuse a bad name only when the job is first due. */
+    private static final Pattern JOB_NAME =
+            Pattern.compile("(?U)(?!\\s|\\.{1,2}$|.*\\$\\{)[^\\p{Cc}\\u2028\\u2029\\uFFFD]{1,128}(?<!\\s)");
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
     private final ConfigurableListableBeanFactory factory;
@@ -116,8 +121,8 @@ final class RunOnceProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor
         schedule.requireShareable();
         String name = resolve(annotation.value());
         Assert.isTrue(
-                StarterSettings.NAME.matcher(name).matches(),
-                "the name must have 1 to 128 letters, digits, dots, dashes or underscores");
+                JOB_NAME.matcher(name).matches(),
+                "the name must have 1 to 128 characters, without control characters, white space at either end, or an unresolved placeholder");
         String first = ownersByName.computeIfAbsent(name, unused -> owner);
         Assert.isTrue(first.equals(owner), "the name " + name + " is already used by " + first);
         var runs =

@@ -54,7 +54,7 @@ record StarterSettings(ConfigurableEnvironment environment) {
     /** An accidental deletion of the whole service must not reset a fleet to its packaged defaults. */
     AppClient select(ParleyClient client) {
         AppClient selected = client.app(application(), profiles().toArray(String[]::new));
-        return isInMemory() ? selected : selected.keepingValuesIfDeleted();
+        return isInMemory() ? selected.followingEveryDeletion() : selected;
     }
 
     String application() {

@@ -1,8 +1,11 @@
 package dev.parley.client.bind;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.StreamReadException;
@@ -65,6 +68,32 @@ public enum ValueBinder {
         } catch (JacksonException unfit) {
             throw refusal(unfit, shaper.missing());
         }
+    }
+
+    /** Returns the instance that stands for no values at all, unless the type needs a value or would be a record with a null in it. */
+    public static <T> Optional<T> defaultsOf(Class<T> type) {
+        try {
+            return Optional.of(PASSING_NULL.bind(List.of(), type)).filter(value -> !hasNullComponent(value));
+        } catch (IllegalArgumentException needsValues) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean hasNullComponent(Object value) {
+        if (!(value instanceof Record)) {
+            return false;
+        }
+        for (RecordComponent component : value.getClass().getRecordComponents()) {
+            Method accessor = component.getAccessor();
+            try {
+                if (accessor.trySetAccessible() && accessor.invoke(value) == null) {
+                    return true;
+                }
+            } catch (ReflectiveOperationException unreadable) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Jackson's exception is never kept as the cause, because its message quotes the value. */

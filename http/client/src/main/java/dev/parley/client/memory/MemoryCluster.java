@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Enumeration;
@@ -32,6 +33,7 @@ public final class MemoryCluster {
     private final MemoryKeyspace keyItems = new MemoryKeyspace("key", revision);
     private final MemoryKeyspace configItems = new MemoryKeyspace("path", revision);
     private final MemoryLeases leases = new MemoryLeases(keyItems, revision);
+    private final MemoryLocks locks = new MemoryLocks(leases);
     private final MemoryKeys keys = new MemoryKeys(keyItems, leases, revision);
     private final MemoryConfig config = new MemoryConfig(configItems, revision);
     private final MemoryApplications applications = new MemoryApplications(configItems);
@@ -43,6 +45,15 @@ public final class MemoryCluster {
 
     public MemoryCluster(Clock clock) {
         this.clock = clock;
+    }
+
+    public Instant now() {
+        lock.lock();
+        try {
+            return clock.instant().plus(clockOffset);
+        } finally {
+            lock.unlock();
+        }
     }
 
     public void advance(Duration time) {
@@ -115,10 +126,7 @@ public final class MemoryCluster {
                 }
                 leases.expireOverdue();
                 return serveOnce(request)
-                        .with(
-                                "Date",
-                                DateTimeFormatter.RFC_1123_DATE_TIME.format(
-                                        clock.instant().plus(clockOffset).atZone(ZoneOffset.UTC)));
+                        .with("Date", DateTimeFormatter.RFC_1123_DATE_TIME.format(now().atZone(ZoneOffset.UTC)));
             } catch (MemoryRefusal refusal) {
                 return refusal.response;
             } finally {
@@ -135,7 +143,7 @@ public final class MemoryCluster {
         if (replay != null) {
             return replay;
         }
-        leases.checkFences(request.header("Parley-Fence"));
+        locks.checkFences(request.header("Parley-Fence"));
         MemoryResponse response = route(request).with("Parley-Revision", revision.get());
         if (!key.isEmpty()) {
             replays.put(key, response);
@@ -152,8 +160,7 @@ public final class MemoryCluster {
             case "txn" -> keys.commit(request.json());
             case "watch" -> stream(keyItems.watch(request.parameters()));
             case "leases" -> leases.serveLease(request);
-            case "locks" -> leases.serveLock(request, "", this);
-            case "elections" -> leases.serveLock(request, "election/", this);
+            case "locks", "semaphores", "elections" -> locks.serve(request, this);
             case "config" -> config.serveEntry(request);
             case "config-releases" -> config.serveRelease(request);
             case "config-watch" -> stream(config.watch(request.parameters()));

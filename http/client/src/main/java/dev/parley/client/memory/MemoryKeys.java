@@ -36,14 +36,14 @@ final class MemoryKeys {
         }
         request.checkPrecondition(keys.get(request.rest()).path("mod_revision").asLong(0));
         leases.requireIfNamed(query);
+        if (query.has("ttl")) {
+            query.put("lease", leases.grant(query, "malformed-parameter"));
+        }
         revision.incrementAndGet();
         if (request.is("DELETE")) {
             int deleted = keys.delete(query);
             return MemoryResponse.ok(MemoryResponse.object().put("deleted", deleted))
                     .with("Parley-Deleted", deleted);
-        }
-        if (query.has("ttl")) {
-            query.put("lease", leases.grant(query));
         }
         keys.put(query.put("content_type", request.header("Content-Type"))
                 .put(
@@ -56,13 +56,16 @@ final class MemoryKeys {
         if (item.isMissingNode()) {
             throw new MemoryRefusal(404, "no-such-key");
         }
-        return MemoryResponse.of(
+        MemoryResponse response = MemoryResponse.of(
                         200,
                         Base64.getDecoder().decode(item.path("value_base64").asString("")))
                 .with("Content-Type", item.path("content_type").asString(""))
                 .with("ETag", item.path("mod_revision"))
                 .with("Parley-Create-Revision", item.path("create_revision"))
                 .with("Parley-Version", item.path("version"));
+        return item.has("lease")
+                ? response.with("Parley-Lease", item.path("lease").asString(""))
+                : response;
     }
 
     private ObjectNode list(JsonNode range) {

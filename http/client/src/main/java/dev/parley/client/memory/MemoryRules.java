@@ -12,6 +12,9 @@ import tools.jackson.databind.JsonNode;
 /** Refuses the requests that every node refuses, whatever it stores. The client's contract tests compare these rules with a node's. */
 final class MemoryRules {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+    private static final Pattern LOCK_NAME =
+            Pattern.compile("(?U)(?!\\s)[^\\p{Cc}\\u2028\\u2029\\uFFFD]{1,128}(?<!\\s)");
+    private static final int PERMITS_MAX = 1_000;
     private static final int KEY_BYTES_MAX = 1_024;
     private static final int VALUE_BYTES_MAX = 1_000_000;
     private static final int CANDIDATE_BYTES_MAX = 4_096;
@@ -45,6 +48,14 @@ final class MemoryRules {
                 "A name must be 1 to 128 letters, digits, dots, dashes and underscores, starting with a letter or digit.");
     }
 
+    static void checkLockName(String name) {
+        require(
+                LOCK_NAME.matcher(name).matches(),
+                400,
+                "malformed-path",
+                "A name must be 1 to 128 characters, without control characters, and without white space at either end.");
+    }
+
     static void checkKey(String key) {
         require(
                 !key.isEmpty() && key.getBytes(UTF_8).length <= KEY_BYTES_MAX && key.indexOf('\0') < 0,
@@ -65,8 +76,17 @@ final class MemoryRules {
         require(value.length <= bytesMax, 413, "body-too-large", "The value must be at most " + bytesMax + " bytes.");
     }
 
-    static Duration checkTtl(Duration ttl) {
-        requireField(ttl.toSeconds() >= 1 && ttl.compareTo(Duration.ofDays(1)) <= 0, "A TTL must be 1 s to 24 hours.");
+    static void checkPermits(int limit, int permits) {
+        requireField(limit >= 1 && limit <= PERMITS_MAX, "A limit must be 1 to " + PERMITS_MAX + ".");
+        requireField(permits >= 1 && permits <= limit, "The permits must be 1 to the limit.");
+    }
+
+    static Duration checkTtl(Duration ttl, String type) {
+        require(
+                ttl.toSeconds() >= 1 && ttl.compareTo(Duration.ofDays(1)) <= 0,
+                400,
+                type,
+                "A TTL must be 1 s to 24 hours.");
         return ttl;
     }
 

@@ -56,7 +56,8 @@ import org.junit.jupiter.api.function.Executable;
 import tools.jackson.databind.JsonNode;
 
 /** What the client's calls do, both against a real node and against the stand-in for users' unit tests. */
-abstract class ClientCallsContract {
+abstract class ClientCallsContract
+        implements KeyCallsContract, LockCallsContract, PathBindingContract, TermCallsContract {
     static final Duration YEAR = Duration.ofDays(366);
 
     record Pool(int maxSize, Duration timeout, Optional<String> schema) {}
@@ -64,9 +65,11 @@ abstract class ClientCallsContract {
     final BlockingQueue<HeldLock> terms = new LinkedBlockingQueue<>();
 
     /** The clients are named client-1, client-2 and so on, and are closed after the test. */
-    abstract ParleyClient client();
+    @Override
+    public abstract ParleyClient client();
 
-    abstract void expireLeases();
+    @Override
+    public abstract void expireLeases();
 
     static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
         return Objects.requireNonNull(queue.poll(1, TimeUnit.MINUTES), "nothing arrived");
@@ -140,7 +143,7 @@ abstract class ClientCallsContract {
         ParleyClient parley = client();
         HeldLock ended = parley.lead("index", "web-1", Duration.ZERO).orElseThrow();
         ended.close();
-        try (HeldLock lock = parley.lock("index", Duration.ZERO).orElseThrow();
+        try (HeldLock lock = parley.lock("spool", Duration.ZERO).orElseThrow();
                 HeldLock term = parley.lead("index", "web-1", Duration.ZERO).orElseThrow()) {
             for (List<HeldLock> order : List.of(List.of(ended, lock), List.of(lock, ended))) {
                 KeyClient keys = parley.keys().fencedBy(order.get(0)).fencedBy(order.get(1));
@@ -267,13 +270,9 @@ abstract class ClientCallsContract {
         KeyClient keys = client().keys();
         long first = keys.put("k/a", "1");
         assertEquals(new ConditionalWrite.Refused(first), keys.putIf("k/a", 0, Value.of("2")));
-        var swap = new KeyTransaction(
-                List.of(
-                        new Check.Revision("k/a", first),
-                        new Check.Present("k/a"),
-                        new Check.Content("k/a", Value.of("1"))),
-                List.of(KeyOperation.put("k/a", "2"), KeyOperation.put("k/b", "3")),
-                List.of(new KeyOperation.List(Keys.withPrefix("k/"), 1)));
+        var swap = KeyTransaction.when(Check.revision("k/a", first), Check.present("k/a"), Check.value("k/a", "1"))
+                .then(KeyOperation.put("k/a", "2"), KeyOperation.put("k/b", "3"))
+                .otherwise(new KeyOperation.List(Keys.withPrefix("k/"), 1));
         long second = keys.commit(swap).revision();
         var entry = new Entry("k/a", Value.of("2"), second, first, 2);
 
@@ -476,12 +475,8 @@ abstract class ClientCallsContract {
     void malformedNamesKindsAndSizesAreRefused() {
         ParleyClient parley = client();
         for (String name : List.of("a b", "orders/7", "-a", "a:1", "grün", "a".repeat(129))) {
-            Assertions.assertAll(
-                    name,
-                    refusal("malformed-path", () -> parley.lock(name, Duration.ZERO)),
-                    refusal("malformed-path", () -> parley.lead(name, "", Duration.ZERO)),
-                    refusal("specification-faulty", () -> parley.processes()
-                            .registerSingleton(name, "heartbeat", Map.of("key", "k"))));
+            assertRefused("specification-faulty", () -> parley.processes()
+                    .registerSingleton(name, "heartbeat", Map.of("key", "k")));
         }
         Assertions.assertAll(
                 refusal("specification-faulty", () -> parley.processes()
@@ -514,7 +509,8 @@ abstract class ClientCallsContract {
                         List.of(new KeyOperation.List(Keys.withPrefix("k/"), 1_001)),
                         Collections.nCopies(129, KeyOperation.get("k")))
                 .map(branch -> refusal(
-                        "malformed-field", () -> keys.commit(new KeyTransaction(List.of(), List.of(put), branch)))));
+                        "malformed-field",
+                        () -> keys.commit(KeyTransaction.of(put).otherwise(branch.toArray(KeyOperation[]::new))))));
         assertEquals(Optional.empty(), keys.get("k/b"));
         keys.commit(KeyTransaction.of(deleteBefore, put, KeyOperation.put("k/bb", "2"))
                 .otherwise(Collections.nCopies(128, KeyOperation.get("k")).toArray(KeyOperation[]::new)));

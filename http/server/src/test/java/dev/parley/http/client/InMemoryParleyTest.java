@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -43,12 +44,12 @@ class InMemoryParleyTest extends ClientCallsContract {
     }
 
     @Override
-    ParleyClient client() {
+    public ParleyClient client() {
         return cluster.client();
     }
 
     @Override
-    void expireLeases() {
+    public void expireLeases() {
         cluster.expireLeases();
     }
 
@@ -81,6 +82,47 @@ class InMemoryParleyTest extends ClientCallsContract {
 
             assertEquals(noon.plus(hour.multipliedBy(3)), next(runs));
         }
+    }
+
+    @Test
+    void aScheduledJobRunsOnceEachTimeThatItIsMadeDue() {
+        Instant noon = Instant.parse("2001-02-03T12:00:00Z");
+        List<Instant> runs = new CopyOnWriteArrayList<>();
+        try (var fixed = new InMemoryParley(Clock.fixed(noon, ZoneOffset.UTC))) {
+            for (int instance = 0; instance < 2; instance++) {
+                fixed.client().onSchedule("report", "0 2 * * *", ZoneOffset.UTC, (due, term) -> {
+                    runs.add(due);
+                    if (runs.size() == 2) {
+                        throw new IllegalStateException("the disk is full");
+                    }
+                });
+            }
+            assertThrows(IllegalArgumentException.class, () -> fixed.makeDue("reprot"));
+            assertTrue(fixed.makeDue("report"));
+            assertFalse(fixed.makeDue("report"));
+            fixed.advance(YEAR);
+            assertTrue(fixed.makeDue("report"));
+
+            assertEquals(
+                    List.of(
+                            noon.plusSeconds(1),
+                            noon.plusSeconds(2),
+                            noon.plusSeconds(2).plus(YEAR)),
+                    runs);
+        }
+    }
+
+    @Test
+    void aStopCallbackThatHangsKeepsTheTermForOneTtl() throws Exception {
+        var testEnded = new Semaphore(0);
+        client().singleton("indexer", term -> {
+            term.onStop(testEnded::acquireUninterruptibly);
+            throw new IllegalStateException("the index is locked");
+        });
+        client().singleton("indexer", this::serve);
+
+        next(terms);
+        testEnded.release(100);
     }
 
     @Test
@@ -173,11 +215,12 @@ class InMemoryParleyTest extends ClientCallsContract {
     @Test
     void malformedArgumentsAreRefusedAtOnce() {
         ParleyClient parley = client();
-        assertThrows(IllegalArgumentException.class, () -> parley.singleton("a b", this::serve));
+        assertThrows(IllegalArgumentException.class, () -> parley.singleton("", this::serve));
+        assertThrows(IllegalArgumentException.class, () -> cluster.advance(FOREVER));
         assertThrows(IllegalArgumentException.class, () -> parley.instances(""));
         assertThrows(IllegalArgumentException.class, () -> parley.config().setClusterWide("orders/prod/", 1));
         assertThrows(IllegalArgumentException.class, () -> parley.register("orders", " "));
-        for (Duration period : List.of(Duration.ZERO, Duration.ofMillis(1_500), YEAR.plusDays(1))) {
+        for (Duration period : List.of(Duration.ZERO, Duration.ofMillis(1_500), YEAR.plusDays(1), FOREVER)) {
             assertThrows(IllegalArgumentException.class, () -> parley.oncePer("report", period, () -> {}));
         }
     }

@@ -1,11 +1,13 @@
 package dev.parley.http.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.client.ClientSettings;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.ParleyException;
+import dev.parley.client.Registration;
 import dev.parley.coordination.process.Kinds;
 import dev.parley.coordination.process.ProcessHost;
 import dev.parley.coordination.process.kind.InstalledKinds;
@@ -13,15 +15,25 @@ import dev.parley.http.api.process.ProcessService;
 import dev.parley.http.server.TestServer;
 import dev.parley.store.replica.SingleNode;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.JsonNode;
 
 /** The calls against a real node. No lease expires by itself there, so whatever ends was ended by the client. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -58,7 +70,7 @@ class JavaCallsTest extends ClientCallsContract {
     }
 
     @Override
-    ParleyClient client() {
+    public ParleyClient client() {
         clients.add(ParleyClient.of(ClientSettings.of("127.0.0.1:" + server.port())
                 .withName("client-" + (clients.size() + 1))
                 .withLockTtl(Duration.ofSeconds(9))));
@@ -66,8 +78,62 @@ class JavaCallsTest extends ClientCallsContract {
     }
 
     @Override
-    void expireLeases() {
+    public void expireLeases() {
         server.get("/v1/leases").json().findValuesAsString("id").forEach(id -> server.delete("/v1/leases/" + id));
+    }
+
+    @Test
+    void theElectionShowsThatATaskHasReturned() {
+        client().singleton("eu/indexer", term -> {});
+
+        awaitValue(true, () -> server.get("/v1/elections/eu%2Findexer")
+                .json()
+                .at("/leader/returned")
+                .asBoolean(false));
+    }
+
+    @Test
+    void aScheduleComesDueAndAMistypedOneIsRefused() throws Exception {
+        ParleyClient parley = client();
+        BlockingQueue<Instant> runs = new LinkedBlockingQueue<>();
+        assertThrows(ParleyException.class, () -> parley.onSchedule("report", "0 25 * * *", ZoneOffset.UTC, () -> {}));
+        parley.onSchedule("report", "*/2 * * * * *", ZoneOffset.ofHours(2), (due, term) -> runs.add(due));
+
+        Instant first = next(runs);
+        assertEquals(0, first.getEpochSecond() % 2);
+        assertTrue(next(runs).isAfter(first));
+    }
+
+    @Test
+    void aNewOrChangedScheduleWaitsAndMissedTimesRunOnce() {
+        ParleyClient parley = client();
+        List<Long> runs = new CopyOnWriteArrayList<>();
+        var berlin = ZoneId.of("Europe/Berlin");
+        ZonedDateTime last =
+                ZonedDateTime.now(berlin).minusDays(40).withDayOfMonth(1).truncatedTo(ChronoUnit.DAYS);
+        long due = last.toEpochSecond();
+        long next = last.plusYears(1).toEpochSecond();
+        BiConsumer<String, String> scheduleUntil = (state, record) -> {
+            if (!record.isEmpty()) {
+                parley.keys().put("once-per/report", record);
+            }
+            Registration job = parley.onSchedule(
+                    "report",
+                    "0 0 1 " + last.getMonthValue() + " *",
+                    berlin,
+                    (time, term) -> runs.add(time.getEpochSecond()));
+            awaitValue(state + " " + next, () -> {
+                JsonNode run = lastRun(parley);
+                return run.path("state").asString("") + " " + run.path("next").asLong(0);
+            });
+            job.close();
+        };
+
+        scheduleUntil.accept("scheduled", "");
+        scheduleUntil.accept("done", "{\"start\":1,\"state\":\"done\",\"next\":" + (next + 1) + "}");
+        assertEquals(List.of(), runs);
+        scheduleUntil.accept("done", "{\"start\":1,\"state\":\"done\",\"next\":2}");
+        assertEquals(List.of(due), runs);
     }
 
     @Test

@@ -119,7 +119,7 @@ class JavaPageTest {
 
     private void compile(List<String> blocks) throws IOException {
         var source = new StringBuilder(
-                "import dev.parley.client.*;\nimport java.time.Duration;\nimport java.util.*;\nimport java.util.concurrent.*;\npublic class Examples {\n");
+                "import dev.parley.client.*;\nimport java.time.*;\nimport java.util.*;\nimport java.util.concurrent.*;\npublic class Examples {\n");
         for (String block : blocks) {
             source.append("public static void example%d(java.io.PrintStream out) throws Exception {\n"
                             .formatted(blocks.indexOf(block) + 1))

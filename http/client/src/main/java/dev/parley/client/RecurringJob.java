@@ -5,32 +5,49 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** The work of the singleton behind {@link ParleyClient#oncePer}: it claims each period, and runs the job for those that it gets. */
-final class PeriodicJob implements SingletonCampaign.Work {
+/** The work of the singleton behind a job: it claims each due time of a {@link Timetable}, and runs the job for those that it gets. */
+final class RecurringJob implements SingletonCampaign.Work {
     private static final Duration SLEEP_MIN = Duration.ofMillis(250);
+
+    /** Decides when a job is due. */
+    interface Timetable {
+        /** Sends the requests that reveal a mistake before the first campaign. */
+        default void check() {}
+
+        /** Says what to do in the state that was read, and corrects the record's next due time if nothing is due. */
+        Turn turn(RunClaims claims, RunClaims.Reading reading, HeldLock term);
+    }
+
+    /**
+     * @param now the node's time
+     * @param due the run to claim
+     */
+    record Turn(Instant now, Optional<Instant> due, Instant next) {}
 
     private final Nodes nodes;
     private final String name;
-    private final JobPeriod period;
+    private final Timetable timetable;
     private final BiConsumer<Instant, HeldLock> job;
     private final Duration sleepMax;
     private final RunClaims claims;
 
     /** @param sleepMax how soon the job notices that the cluster's clock has jumped */
-    PeriodicJob(Nodes nodes, String name, JobPeriod period, BiConsumer<Instant, HeldLock> job, Duration sleepMax) {
+    RecurringJob(Nodes nodes, String name, Timetable timetable, BiConsumer<Instant, HeldLock> job, Duration sleepMax) {
         this.nodes = nodes;
         this.name = name;
-        this.period = period;
-        this.job = job;
+        this.timetable = timetable;
+        this.job = Objects.requireNonNull(job, "the job is null");
         this.sleepMax = sleepMax;
         claims = new RunClaims(nodes, name);
     }
 
     @Override
     public void checkAccess() {
+        timetable.check();
         new RunClaims(nodes.briefly(), name).read();
     }
 
@@ -38,26 +55,27 @@ final class PeriodicJob implements SingletonCampaign.Work {
     public void run(HeldLock term, BackgroundLoop loop) throws InterruptedException {
         while (term.isHeld() && loop.isRunning()) {
             RunClaims.Reading reading = claims.read();
-            Instant start = period.startAt(reading.now());
-            Instant next = start.plus(period.length());
-            Optional<RunClaims.Claim> claim = claims.claim(reading, start, Optional.of(next), term);
+            Turn turn = timetable.turn(claims, reading, term);
+            if (turn.due().isEmpty()) {
+                // The node's time is rounded down, so the next run may be due up to a second sooner.
+                Duration left = Duration.between(turn.now(), turn.next()).minusSeconds(1);
+                loop.pause(Collections.min(List.of(Collections.max(List.of(left, SLEEP_MIN)), sleepMax)));
+                continue;
+            }
+            Instant start = turn.due().get();
+            Optional<Instant> next = Optional.of(turn.next());
+            Optional<RunClaims.Claim> claim = claims.claim(reading, start, next, term);
             if (claim.isPresent()) {
                 boolean isDone = false;
                 try {
                     isDone = runJob(start, term);
                 } finally {
-                    claims.finish(claim.get(), isDone, Optional.of(next), loop::isRunning);
+                    claims.finish(claim.get(), isDone, next, loop::isRunning);
                 }
                 if (!isDone) {
                     // The instance resigns, because the job may succeed on another one.
                     return;
                 }
-            } else if (!reading.isUnclaimed(start)) {
-                claims.postpone(reading, next, term);
-                // The node's time is rounded down, so the next period may begin up to a second sooner.
-                Duration sleep =
-                        Collections.max(List.of(period.leftAt(reading.now()).minusSeconds(1), SLEEP_MIN));
-                loop.pause(Collections.min(List.of(sleep, sleepMax)));
             }
         }
     }
