@@ -34,7 +34,7 @@ class RunOnceTest {
         private int runs;
 
         @Scheduled(cron = "0 0 0 29 2 *")
-        @RunOnce("${spring.application.name}-leap")
+        @RunOnce("${spring.application.name}/leap")
         void byCron() {
             runs++;
         }
@@ -86,6 +86,18 @@ class RunOnceTest {
     static class TooFast {
         @Scheduled(fixedRate = 500)
         @RunOnce("job")
+        void run() {}
+    }
+
+    static class Unresolved {
+        @Scheduled(fixedRate = 1000)
+        @RunOnce("${region}/job")
+        void run() {}
+    }
+
+    static class BlankAtTheEnd {
+        @Scheduled(fixedRate = 1000)
+        @RunOnce("job ")
         void run() {}
     }
 
@@ -170,6 +182,10 @@ class RunOnceTest {
                         "one @Scheduled",
                         TooFast.class,
                         "whole number of seconds",
+                        Unresolved.class,
+                        "placeholder",
+                        BlankAtTheEnd.class,
+                        "white space",
                         SameName.class,
                         "already used")
                 .forEach((beans, expected) -> {
