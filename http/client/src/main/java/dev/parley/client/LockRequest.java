@@ -120,11 +120,21 @@ record LockRequest(Kind kind, String name, boolean isExclusive, ObjectNode field
             grant.lease().start(ttl.dividedBy(4), ttl.dividedBy(10));
             return new HeldLock(nodes, this, grant);
         } catch (RequestFailure failure) {
-            throw LeaseRenewer.hasEnded(failure) && !waiter.isFencedOut()
-                    ? ParleyException.held("the " + kind.noun + " " + name + " was lost before the wait ended")
-                    : ParleyException.of(failure);
+            throw explain(failure, waiter);
         } finally {
             nodes.resources().remove(waiter);
         }
+    }
+
+    private ParleyException explain(RequestFailure failure, LockWaiter waiter) {
+        if (LeaseRenewer.hasEnded(failure) && !waiter.isFencedOut()) {
+            return ParleyException.held("the " + kind.noun + " " + name + " was lost before the wait ended");
+        }
+        ParleyException refusal = ParleyException.of(failure);
+        String message = String.valueOf(refusal.getMessage());
+        // This is how a node of version 1.5 refuses a name such as orders/7.
+        return failure.is("malformed-path") && message.contains("1 to 128 letters, digits")
+                ? refusal.withMessage(message + " The node is too old for other names.")
+                : refusal;
     }
 }

@@ -135,6 +135,16 @@ final class HeldLockTest {
     }
 
     @Test
+    void aNodeThatTakesOnlyPlainNamesIsCalledTooOld() {
+        String problem = "{\"type\":\"malformed-path\",\"detail\":\"A name must be 1 to 128 letters, digits, dots.\"}";
+        try (var node = FakeNode.start(FakeNode.of(400, problem));
+                var parley = client(node, WAIT)) {
+            var refusal = assertThrows(ParleyException.class, () -> parley.lock("orders/7", WAIT));
+            assertTrue(refusal.toString().contains("too old"), refusal::toString);
+        }
+    }
+
+    @Test
     void aRefusedWaiterGivesUpItsPlace() {
         try (var node = FakeNode.start(QUEUED, OK, FakeNode.problem(403, "forbidden"), OK);
                 var parley = client(node, Duration.ofHours(1))) {
