@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * <p>A name is held as one kind at a time. Each call queues for as long as its {@code wait}, which may be {@code
  * ChronoUnit.FOREVER.getDuration()}. If others hold the name all that time, the call throws a {@link ParleyException} of the type {@code
- * lock-held}, which {@linkplain ParleyException#heldAs names their kind}. A call also throws, and at once, if it would wait for something that
+ * lock-held}, which {@linkplain ParleyException#heldAs names their kind} if it is another. A call throws at once if it would wait for something that
  * the calling thread holds through this client.
  */
 public final class LockClient {

@@ -99,7 +99,6 @@ record LockRequest(Kind kind, String name, boolean isExclusive, ObjectNode field
         }
         // An empty result cannot say that two programs use one name for different things.
         failure.heldAs()
-                .filter(holder -> !holder.equals(kind.noun))
                 .ifPresent(holder -> BackgroundLoop.LOG.log(
                         Level.INFO,
                         "the " + kind.noun + " " + name + " is not free, because the " + holder

@@ -113,8 +113,8 @@ public final class ParleyException extends RuntimeException {
     }
 
     /**
-     * For the type {@code lock-held}, what holds the name: a {@code lock}, {@code semaphore}, {@code election} or {@code process}. Singletons
-     * and jobs are elections. Empty if the node does not say, as version 1.5 does not.
+     * For the type {@code lock-held}, the other kind that holds the name: {@code lock}, {@code semaphore}, {@code election} or {@code process}.
+     * Singletons and jobs are elections. Empty if the holder has the kind that the call asked for.
      */
     public Optional<String> heldAs() {
         return Optional.ofNullable(problem().path("held_as").stringValue(null));

@@ -79,7 +79,10 @@ final class MemoryLocks {
         boolean isGranted = isGranted(claim);
         if (!isGranted && isLastRound) {
             ObjectNode problem = MemoryResponse.object();
-            holders(name).stream().findFirst().ifPresent(holder -> problem.put("held_as", holder.kind()));
+            holders(name).stream()
+                    .filter(holder -> !holder.kind().equals(claim.kind()))
+                    .findFirst()
+                    .ifPresent(holder -> problem.put("held_as", holder.kind()));
             leases.revoke(claim.lease());
             throw new MemoryRefusal(409, "lock-held", problem);
         }

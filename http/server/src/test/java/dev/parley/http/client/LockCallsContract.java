@@ -61,7 +61,7 @@ interface LockCallsContract {
                 assertNested(() -> asking.apply(locks, BRIEFLY));
                 assertRefused("lock-held", () -> asking.apply(locks, ZERO));
                 assertEquals(
-                        Optional.of(outer.replace("shared ", "")),
+                        Optional.of(outer.replace("shared ", "")).filter(kind -> !inner.endsWith(kind)),
                         assertRefused("lock-held", () -> asking.apply(others, BRIEFLY))
                                 .heldAs());
             }
