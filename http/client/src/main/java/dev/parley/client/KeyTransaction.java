@@ -17,7 +17,7 @@ import java.util.List;
 public sealed interface KeyTransaction permits TransactionParts {
     /** Begins a transaction that depends on these checks. Add further checks with {@link #and}. */
     static KeyTransaction when(Check... checks) {
-        return new TransactionParts(List.of(checks), List.of(), List.of());
+        return new TransactionParts(List.of(), List.of(), List.of()).and(checks);
     }
 
     /** A transaction that always does these operations. */

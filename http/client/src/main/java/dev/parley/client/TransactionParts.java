@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The only implementation of {@link KeyTransaction}. Its lists refuse null. */
@@ -22,6 +23,8 @@ record TransactionParts(List<Check> checks, List<KeyOperation> success, List<Key
     }
 
     private static <T> List<T> append(List<T> earlier, T[] more) {
-        return Stream.concat(earlier.stream(), List.of(more).stream()).toList();
+        return Stream.concat(earlier.stream(), Stream.of(more))
+                .map(part -> Objects.requireNonNull(part, "a check or an operation of the transaction is null"))
+                .toList();
     }
 }
