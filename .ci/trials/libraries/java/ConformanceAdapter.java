@@ -122,9 +122,9 @@ public final class ConformanceAdapter {
             case "put" -> reply.put("revision", put(key, request));
             case "delete" -> keys.delete(key);
             case "delete-prefix" -> reply.put("deleted", writer(request).deleteAll(Keys.withPrefix(request.path("prefix").asString(""))));
-            case "transaction" -> KeyRequests.commit(writer(request), request, reply);
-            case "update" -> KeyRequests.update(writer(request), key, request);
-            case "slip" -> KeyRequests.slip(keys, key, request.path("what").asString(""));
+            case "transaction" -> AdapterKeyCalls.commit(writer(request), request, reply);
+            case "update" -> AdapterKeyCalls.update(writer(request), key, request);
+            case "slip" -> AdapterKeyCalls.slip(keys, key, request.path("what").asString(""));
             case "nested-lock" -> NestedLock.attempt(parley, request);
             case "time" -> CallTimer.time(parley, request, reply);
             case "list" -> {

@@ -14,11 +14,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The adapter's operations {@code transaction}, {@code update} and {@code slip}. */
-final class KeyRequests {
-    private KeyRequests() {}
+final class AdapterKeyCalls {
+    private AdapterKeyCalls() {}
 
     static void commit(KeyClient keys, JsonNode request, ObjectNode reply) {
-        Check[] checks = request.path("when").valueStream().map(KeyRequests::check).toArray(Check[]::new);
+        Check[] checks = request.path("when").valueStream().map(AdapterKeyCalls::check).toArray(Check[]::new);
         TransactionResult result = keys.commit(
                 KeyTransaction.when(checks).then(operations(request.path("then"))).otherwise(operations(request.path("otherwise"))));
         ArrayNode values = reply.put("succeeded", result.succeeded()).put("revision", result.revision()).putArray("values");
@@ -37,7 +37,7 @@ final class KeyRequests {
     }
 
     private static KeyOperation[] operations(JsonNode branch) {
-        return branch.valueStream().map(KeyRequests::operation).toArray(KeyOperation[]::new);
+        return branch.valueStream().map(AdapterKeyCalls::operation).toArray(KeyOperation[]::new);
     }
 
     private static KeyOperation operation(JsonNode operation) {
