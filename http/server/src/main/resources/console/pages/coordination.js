@@ -47,7 +47,7 @@ export function open({ root, params, signal, go }) {
   const columns = (kind, left) => [
     { name: 'Name', kind: 'mono', cell: ({ item, first }) => first && item.name },
     kind.name === 'semaphores' && { name: 'Limit', cell: ({ item, first }) => first && permitsOf(item) },
-    { name: kind.name === 'elections' ? 'Leader' : 'Held by', cell: ({ holder }) => (holder ? [h('strong', whoOf(holder)), ' ', share(holder)] : h('span.soft', 'nobody')) },
+    { name: kind.name === 'elections' ? 'Leader' : 'Held by', cell: ({ item, holder }) => (holder ? [h('strong', whoOf(holder)), ' ', share(holder)] : h('span.soft', rivalOf(item))) },
     kind.name === 'elections' && { name: 'Value', kind: 'mono', cell: ({ holder }) => holder && valueOf(holder) },
     { name: 'Since', cell: ({ holder }) => holder?.since && when(holder.since) },
     { name: 'Fencing token', kind: 'number', cell: ({ holder }) => holder && holder.token },
@@ -72,6 +72,7 @@ export function open({ root, params, signal, go }) {
 }
 
 const holdersOf = (item) => item.holders ?? (item.leader ? [item.leader] : []);
+const rivalOf = (item) => (item.held_as ? `the ${item.held_as} of this name` : 'nobody');
 const whoOf = (one) => one.owner ?? one.candidate;
 
 /** One row for each holder; the first one has what they share. */

@@ -8,6 +8,7 @@ import dev.parley.coordination.process.ProcessStatus.State;
 import dev.parley.store.command.Command;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.LivenessCommand;
+import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.MemberCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.PlacementCommand;
@@ -21,6 +22,8 @@ import dev.parley.store.command.ProcessCommand.SteerProcess.Wish;
 import dev.parley.store.command.ProcessSpecification;
 import dev.parley.store.command.RestartPolicy;
 import dev.parley.store.command.Submission;
+import dev.parley.store.data.Bytes;
+import dev.parley.store.data.LockName;
 import dev.parley.store.replica.Replica.Result;
 import dev.parley.store.replica.SingleNode;
 import dev.parley.store.storage.StateView;
@@ -129,6 +132,20 @@ final class PlacementPlannerTest {
         return look(view -> Processes.placements(view, name)).stream()
                 .map(Placement::node)
                 .toList();
+    }
+
+    @Test
+    void aProcessIsLeftOutOfThePlanUntilTheLockOfItsNameIsReleased() {
+        enter(1);
+        var lock = new LockName(LockName.Kind.LOCK, "p");
+        var lease = new Command.LeaseChoice.Own(Duration.ofHours(1));
+        var grant = (Outcome.LockGranted) submit(new LockCommand.Acquire(lock, "a", lease, 1, 1, Bytes.EMPTY, false));
+        put("p", 1);
+        assertEquals(List.of(), plan());
+
+        submit(new LockCommand.Release(lock, grant.holder().token()));
+        place();
+        assertEquals(List.of("n1"), nodesOf("p"));
     }
 
     @Test

@@ -58,8 +58,8 @@ final class CommandCostTest {
     private static final int OTHERS = 40;
 
     private static final String ADD_EVENTS = """
-            AcceptUntried ApproveReview ClaimLeadership ConfirmRecovery Enter Expire FinishRun Freeze Leave NoteRedistribution OpenReview
-            OpenReviewOfEffect ProposeRollout Protect PutProcess RejectReview ReportInstance Resign SteerRollout Unfreeze Unprotect
+            AcceptUntried ApproveReview ClaimLeadership ConfirmRecovery DeleteProcess Enter Expire FinishRun Freeze Leave NoteRedistribution
+            OpenReview OpenReviewOfEffect ProposeRollout Protect PutProcess RejectReview ReportInstance Resign SteerRollout Unfreeze Unprotect
             """;
     private static final String PROPOSE =
             " CastVote Propose ProposeChecked ProposeIfUnchanged ProposeRollback ProposeRollout ";

@@ -215,6 +215,24 @@ final class CommandTour {
                 epoch, other, Leases.find(script.map, other).orElseThrow().keepalives()));
         run(new LockCommand.PutGuard("pool", "guard", Bytes.utf8("pool/")));
         run(new LockCommand.DeleteGuard("pool", "guard"));
+        queuesBehindAProcess();
+    }
+
+    private void queuesBehindAProcess() {
+        String name = "contested";
+        run(new ProcessCommand.PutProcess(name, job("{}")));
+        List<Long> leases = new ArrayList<>();
+        for (LockName.Kind kind : LockName.Kind.values()) {
+            leases.add(((Outcome.LeaseGranted) run(new LeaseCommand.GrantLease(HOUR))).lease());
+            var lease = new LeaseChoice.Existing(leases.getLast());
+            var lock = new LockName(kind, name);
+            int waiters = kind == LockName.Kind.LOCK ? Limits.WAITERS_PER_LOCK_MAX : 10;
+            for (int i = 0; i < waiters; i++) {
+                prepare(new LockCommand.Acquire(lock, "w" + i, lease, 1, Limits.PERMITS_MAX, Bytes.EMPTY, true));
+            }
+        }
+        bulk(new ProcessCommand.DeleteProcess(name));
+        leases.forEach(lease -> bulk(new LeaseCommand.RevokeLease(lease)));
     }
 
     private void ledgers() {

@@ -128,6 +128,9 @@ public final class LocksCommands {
         public void run() {
             JsonNode lock = get(kind.path() + "/" + Percent.encodeName(name)).json();
             print(form.isJson() ? List.of(lock) : rows(lock), clients());
+            if (!form.isJson() && lock.has("held_as")) {
+                note("the " + lock.path("held_as").asString("") + " " + name + " holds this name");
+            }
         }
     }
 

@@ -104,10 +104,9 @@ public final class SingletonResource implements Resource {
     }
 
     private static Problem notFound(String name, boolean seesProcess, boolean seesElection) {
-        String unseen = !seesProcess
-                ? " You may not read the process of that name, if there is one."
-                : !seesElection ? " You may not read the election of that name, in which a library may run one." : "";
-        return Problem.of(ProblemType.NO_SUCH_PROCESS, "No singleton " + name + " was found." + unseen);
+        String seen = seesProcess && seesElection ? "" : seesProcess ? " among the processes" : " among the elections";
+        String unseen = seen.isEmpty() ? "" : " You may not read the other sort of singleton under that name.";
+        return Problem.of(ProblemType.NO_SUCH_PROCESS, "There is no singleton " + name + seen + "." + unseen);
     }
 
     private Answer list(Context ctx) {
