@@ -6,6 +6,7 @@ import dev.parley.consistency.json.Json;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A supervised process that holds its name, with a client that writes under the token of the process's instance. */
@@ -34,7 +35,7 @@ final class ProcessHold implements Store.Hold {
         if (Heartbeats.register(node, name, HEARTBEAT_INTERVAL)) {
             Polling.await(
                     () -> {
-                        token.set(node.send("GET", path).member("token").asLong(0));
+                        token.set(currentToken(node.send("GET", path).json()));
                         return token.get() > 0;
                     },
                     PLACED_WITHIN);
@@ -45,6 +46,13 @@ final class ProcessHold implements Store.Hold {
         }
         var fenced = new Lease(node, path, "process/" + name, token.get(), Store.Timing.since(sent));
         return Optional.of(new ProcessHold(fenced, name));
+    }
+
+    /** Returns 0 without an instance. While the instance of a removed process is stopping, its successor shows that instance's token. */
+    private static long currentToken(Json process) {
+        return Set.of("starting", "running").contains(process.get("state").asText())
+                ? process.get("token").asLong(0)
+                : 0;
     }
 
     @Override
