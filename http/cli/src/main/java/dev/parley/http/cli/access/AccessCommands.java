@@ -14,9 +14,12 @@ import dev.parley.http.cli.shared.terminal.VerdictCommand;
 import dev.parley.http.message.Percent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -114,17 +117,37 @@ public final class AccessCommands {
     public abstract static class Saving extends Asking {
         @Option(
                 names = "--allow",
+                split = ",",
                 converter = OneLine.class,
                 paramLabel = "<kind>",
                 description =
                         "Make a change that would be refused: loose-claims lets CI jobs that nobody has reviewed write"
                                 + " or read secrets, and temporary-roles changes a person's roles until the next sign-in.")
-        Optional<String> allow = Optional.empty();
+        List<String> allow = new ArrayList<>();
+
+        /** The kinds of {@code --allow} that the command checks itself. */
+        protected List<String> ownDoubts() {
+            return List.of();
+        }
+
+        protected final boolean allows(String ownDoubt) {
+            return allow.contains(ownDoubt);
+        }
 
         @Override
         protected final Optional<AccessDoubt> allowed() {
-            return allow.map(text -> AccessDoubt.parse(text)
-                    .orElseThrow(() -> usageError("--allow must be loose-claims or temporary-roles, but was " + text)));
+            String kinds = Stream.concat(ownDoubts().stream(), Stream.of("loose-claims or temporary-roles"))
+                    .collect(Collectors.joining(", "));
+            List<AccessDoubt> ofNode = allow.stream()
+                    .filter(text -> !ownDoubts().contains(text))
+                    .map(text -> AccessDoubt.parse(text)
+                            .orElseThrow(() -> usageError("--allow must be " + kinds + ", but was " + text)))
+                    .distinct()
+                    .toList();
+            if (ofNode.size() > 1) {
+                throw usageError("--allow takes either loose-claims or temporary-roles, but not both");
+            }
+            return ofNode.stream().findFirst();
         }
     }
 

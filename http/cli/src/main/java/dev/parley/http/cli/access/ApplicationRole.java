@@ -11,6 +11,7 @@ import dev.parley.store.data.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -76,9 +77,9 @@ public record ApplicationRole(String name, List<Permission> permissions) {
     public ApplicationRole coordinating(String subject) {
         List<Permission> added = new ArrayList<>();
         for (Verb verb : List.of(Verb.READ, Verb.WRITE)) {
-            added.addAll(forNameAndDashed(verb, AccessKind.LOCK, subject));
-            added.addAll(forNameAndDashed(verb, AccessKind.GROUP, subject));
-            added.addAll(forNameAndDashed(verb, AccessKind.KEY, JOB_KEYS + subject));
+            added.addAll(forNames(verb, AccessKind.LOCK, subject, "-", "/", ":"));
+            added.addAll(forNames(verb, AccessKind.GROUP, subject, "-"));
+            added.addAll(forNames(verb, AccessKind.KEY, JOB_KEYS + subject, "-", "/", ":"));
             added.add(new Permission(verb, AccessKind.KEY, prefix(subject + "/")));
         }
         added.add(new Permission(Verb.WRITE, AccessKind.KEY, prefix(SERVICE_KEYS + subject + "/")));
@@ -98,10 +99,13 @@ public record ApplicationRole(String name, List<Permission> permissions) {
                 name, Stream.concat(permissions.stream(), added).distinct().toList());
     }
 
-    private static List<Permission> forNameAndDashed(Verb verb, AccessKind kind, String name) {
-        return List.of(
-                new Permission(verb, kind, KeyRange.single(Key.of(name))),
-                new Permission(verb, kind, prefix(name + "-")));
+    /** The name itself, and the names that continue it with one of the separators. */
+    private static List<Permission> forNames(Verb verb, AccessKind kind, String name, String... separators) {
+        return Stream.concat(
+                        Stream.of(KeyRange.single(Key.of(name))),
+                        Stream.of(separators).map(separator -> prefix(name + separator)))
+                .map(range -> new Permission(verb, kind, range))
+                .toList();
     }
 
     /** This role without the semaphores through which the application's instances take turns at restarting. */
@@ -177,13 +181,28 @@ public record ApplicationRole(String name, List<Permission> permissions) {
             return this;
         }
         String own = application().orElseThrow();
-        return cut(own, neighbour.get()).cut(JOB_KEYS + own, JOB_KEYS + neighbour.get());
+        ApplicationRole rest = this;
+        for (String folder : List.of("", JOB_KEYS)) {
+            String theirs = folder + neighbour.get();
+            // One range has the name itself and all that continue it with a dash, a dot or a slash.
+            rest = rest.cut(
+                    folder + own,
+                    new KeyRange(Bytes.utf8(theirs), prefix(theirs + "/").end()),
+                    permission -> true);
+            // Only some kinds have names with a colon, and only a role that coordinates has those.
+            KeyRange colon = prefix(theirs + ":");
+            rest = rest.cut(
+                    folder + own,
+                    colon,
+                    permission ->
+                            other.permissions.contains(new Permission(permission.verb(), permission.kind(), colon)));
+        }
+        return rest;
     }
 
-    private ApplicationRole cut(String own, String neighbour) {
-        // One range has the name itself and all that continue it with a dash, a dot or a slash.
-        Bytes start = Bytes.utf8(neighbour);
-        Bytes end = prefix(neighbour + "/").end().orElseThrow();
+    private ApplicationRole cut(String own, KeyRange theirs, Predicate<Permission> isAffected) {
+        Bytes start = theirs.start();
+        Bytes end = theirs.end().orElseThrow();
         KeyRange dashed = prefix(own + "-");
         List<Permission> kept = new ArrayList<>();
         for (Permission permission : permissions) {
@@ -193,7 +212,7 @@ public record ApplicationRole(String name, List<Permission> permissions) {
                     || dashed.contains(range)
                             && range.onlyKey().isEmpty()
                             && !range.equals(KeyRange.prefix(range.start()));
-            if (isFromDash && range.overlaps(new KeyRange(start, Optional.of(end)))) {
+            if (isFromDash && range.overlaps(theirs) && isAffected.test(permission)) {
                 Stream.of(new KeyRange(range.start(), Optional.of(start)), new KeyRange(end, range.end()))
                         .filter(part -> !part.isEmpty())
                         .forEach(part -> kept.add(new Permission(permission.verb(), permission.kind(), part)));

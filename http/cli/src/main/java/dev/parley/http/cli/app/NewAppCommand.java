@@ -36,6 +36,8 @@ import tools.jackson.databind.node.ObjectNode;
                 + " for that environment, and is named <name>.<environment>. Either user may use parley run"
                 + " --max-restarting.")
 public final class NewAppCommand extends AccessCommands.Saving {
+    private static final String SHARED_NAME = "shared-name";
+
     @Parameters(paramLabel = "<name>", description = "The name of the service.")
     String name = "";
 
@@ -51,10 +53,13 @@ public final class NewAppCommand extends AccessCommands.Saving {
             names = "--coordinate",
             paramLabel = "<name>",
             split = ",",
-            description = "Also let the user run the singletons and jobs named <name> or <name>-*, write the keys below"
-                    + " <name>/, register for discovery as <name>, and find all registered services. With --env, the user may"
-                    + " also change the service's configuration for that environment. Usually <name> is that of the"
-                    + " service; environments that share a cluster need different names.")
+            description =
+                    "Also let the user hold the locks, singletons and jobs named <name>, <name>-*, <name>/* or <name>:*,"
+                            + " write the keys below"
+                            + " <name>/, register for discovery as <name>, and find all registered services. With --env, the user may"
+                            + " also change the service's configuration for that environment. Usually <name> is that of the"
+                            + " service; a name that the user of another environment coordinates is refused unless you add"
+                            + " --allow shared-name.")
     List<String> coordinated = new ArrayList<>();
 
     @Mixin
@@ -74,11 +79,21 @@ public final class NewAppCommand extends AccessCommands.Saving {
         }
         ApplicationRole role = wantedRole();
         SharedNames.requireNone(name, role.name(), role.permissions());
-        List<ApplicationRole> existing = ApplicationRole.allIn(readIfAllowed("/v1/access/roles"));
+        JsonNode roles = readIfAllowed("/v1/access/roles");
+        List<ApplicationRole> existing = ApplicationRole.allIn(roles);
         requireNameFree(role, existing);
         requireStrictClaims(role, binding);
         for (ApplicationRole other : existing) {
             role = role.without(other);
+        }
+        for (String subject : coordinated) {
+            requireOwnName(role, subject, existing);
+        }
+        if (!coordinated.isEmpty() && !roles.has("roles")) {
+            warn(
+                    "you may not read the roles, so it was not checked whether another environment coordinates these names");
+        }
+        for (ApplicationRole other : existing) {
             if (other.reaches(role)) {
                 putRole(other.name(), other.without(role).permissionTexts());
                 terminal.err()
@@ -94,6 +109,33 @@ public final class NewAppCommand extends AccessCommands.Saving {
         }
         makeToken(role.user(), "", out);
         tell("user", role.user(), "user " + role.user() + ", token in " + out);
+    }
+
+    @Override
+    protected List<String> ownDoubts() {
+        return List.of(SHARED_NAME);
+    }
+
+    /** The command does not choose another name itself: a renamed singleton would run beside the one with the former name. */
+    private void requireOwnName(ApplicationRole role, String subject, List<ApplicationRole> existing) {
+        Optional<ApplicationRole> rival = CoordinatedNames.rival(role, subject, existing);
+        if (rival.isEmpty() || allows(SHARED_NAME)) {
+            return;
+        }
+        String danger = "the names of --coordinate " + subject + " overlap with those that the user "
+                + rival.get().user() + " coordinates, so " + role.user()
+                + " and that user could take each other's singletons, jobs and addresses";
+        if (CoordinatedNames.isKept(role, subject, existing)) {
+            warn(danger);
+            return;
+        }
+        String example = role.user().equals(subject) ? "" : ", such as --coordinate " + role.user();
+        throw new CommandFailure(
+                ExitCode.FAILED,
+                danger + "; nothing was changed",
+                List.of(
+                        "Give this environment a name of its own" + example + ", and use that name in its programs.",
+                        "To share the names anyway, add --allow " + SHARED_NAME + "."));
     }
 
     /** Nobody can grant a permission that they lack, and an application also works without the one for restarts. */

@@ -14,6 +14,7 @@ import dev.parley.http.message.ResourceNames;
 import dev.parley.http.server.TestServer;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -143,6 +144,10 @@ final class NewAppCommandTest {
         for (String permission : List.of(
                 "write config %s/prod/flag",
                 "write lock %s-indexer",
+                "write lock %s/7",
+                "write lock %s:7",
+                "write key once-per/%s/7",
+                "write key once-per/%s:7",
                 "write group %s",
                 "write key %s/7",
                 "read key once-per/%s",
@@ -154,6 +159,49 @@ final class NewAppCommandTest {
         assertTrue(may("orders.prod", "read key services/billing/*"));
         assertFalse(may("orders.prod", "write config orders/_base/flag"));
         assertFalse(may("orders.prod", "write process orders"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        orders --env prod --coordinate orders     | orders --env test --coordinate orders
+        orders --env prod --coordinate orders     | orders --env test --coordinate orders-test
+        orders --env prod --coordinate orders-eu  | orders --env test --coordinate own,orders
+        orders --env prod,eu --coordinate orders  | orders --env test,eu --coordinate orders
+        orders --env prod --coordinate shop       | billing --env test --coordinate shop
+        orders --coordinate orders                | orders --env test --coordinate orders
+        orders --env prod --coordinate orders     | orders-api --env test --coordinate orders-api,orders
+        """)
+    void aNameThatAnotherEnvironmentCoordinatesIsRefused(String first, String second) {
+        assertEquals(ExitCode.OK, create(("service new " + first).split(" ")), printed::toString);
+        long revision = server.revision();
+
+        assertEquals(ExitCode.FAILED, create(("service new " + second).split(" ")), printed::toString);
+        assertTrue(printed.toString().contains("--allow shared-name"), printed::toString);
+        assertEquals(revision, server.revision());
+        assertFalse(Files.exists(directory.resolve("token1")));
+
+        String insisting = "service new " + second + " --allow shared-name --allow loose-claims";
+        assertEquals(ExitCode.OK, create(insisting.split(" ")), printed::toString);
+        assertEquals(ExitCode.OK, create(("service new " + first).split(" ")), printed::toString);
+        assertTrue(printed.toString().contains("warning: the names of --coordinate"), printed::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        orders --env prod --coordinate orders         | orders --env test --coordinate orders.test
+        orders --env prod --coordinate orders         | orders --env test
+        orders --env prod --coordinate orders         | orders
+        orders                                        | orders --env prod --coordinate orders
+        orders --env prod,eu --coordinate shop        | billing --env eu,prod --coordinate shop
+        orders --env prod --coordinate orders         | orders-api --env test --coordinate orders-api
+        orders-api --env test --coordinate orders-api | orders --env prod --coordinate orders
+        orders --env prod --coordinate orders         | order --env test --coordinate order
+        """)
+    void namesThatNoOtherEnvironmentCoordinatesAreAccepted(String first, String second) {
+        for (String arguments : List.of(first, second, first, second)) {
+            assertEquals(ExitCode.OK, create(("service new " + arguments).split(" ")), printed::toString);
+            assertFalse(printed.toString().contains("warning"), printed::toString);
+        }
     }
 
     @Test
