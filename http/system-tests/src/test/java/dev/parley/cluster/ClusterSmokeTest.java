@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.parley.fixture.KvClient;
 import dev.parley.fixture.ParleyProcess;
 import dev.parley.http.TestPorts;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The one test of a real cluster that is cheap enough for every build. {@link ClusterProcessTest} goes much further. */
 final class ClusterSmokeTest {
     @Test
-    void threeProcessesAgreeAndTwoGoOnWithoutTheThird(@TempDir Path directory) {
+    void threeProcessesAgreeAndTwoGoOnUntilTheThirdIsBack(@TempDir Path directory) throws IOException {
         int port = TestPorts.free(3);
         try (var client = new KvClient();
                 var cluster = ParleyProcess.start(directory, "cluster", "--port", Integer.toString(port))) {
@@ -31,6 +32,12 @@ final class ClusterSmokeTest {
             ParleyProcess.await(
                     "write through n2", () -> client.put(port + 1, "a", "2").status() / 100 == 2);
             assertEquals("2", firstAnswer(client, port + 2));
+
+            String restart = "kill -USR1 " + cluster.pid();
+            ParleyProcess.await("the advice", () -> cluster.err().contains("to start n1 again, run: " + restart));
+            new ProcessBuilder("sh", "-c", restart).start();
+            cluster.awaitLine(line -> line.equals("n1 is ready again"));
+            assertEquals("2", firstAnswer(client, port));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.node;
 
 import dev.parley.http.cli.cert.SecureNodes;
+import dev.parley.http.cli.shared.child.PosixSignals;
 import dev.parley.http.cli.shared.client.AccessFile;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
@@ -14,7 +15,6 @@ import dev.parley.http.node.network.LocalAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,18 +32,21 @@ import picocli.CommandLine.Option;
 @Command(
         name = "cluster",
         description = "Runs a local cluster, with one process per node. Prints each node's process id and URL,"
-                + " followed by \"ready\". A node that dies is reported but not restarted. Use the same --data"
+                + " followed by \"ready\". A node that dies is reported, and stays down until you send SIGUSR1 to this command."
+                + " Use the same --data"
                 + " again to restart the cluster with its data.")
 public final class ClusterCommand extends BaseCommand implements Runnable {
     private static final Duration STOP_WITHIN = Duration.ofSeconds(15);
     private static final int NODES_MAX = 9;
     private static final int PORT_MIN = 1024;
 
-    private final List<NodeProcess> processes = new ArrayList<>();
+    private final Map<String, NodeProcess> processes = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, String>> nodeSettings = new ConcurrentHashMap<>();
     private final Set<String> dead = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean stopping = new AtomicBoolean();
     private final CountDownLatch allGone = new CountDownLatch(1);
     private final AtomicInteger exitCode = new AtomicInteger(ExitCode.OK);
+    private volatile boolean hasBeenReady;
 
     @Option(
             names = "--nodes",
@@ -86,7 +89,14 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
     private String logFormat = "text";
 
     @Override
+    @SuppressWarnings("try") // The signal handler only has to be installed while the nodes run.
     public void run() {
+        try (var signals = new PosixSignals(List.of("USR1"), signal -> restartDead())) {
+            runNodes();
+        }
+    }
+
+    private void runNodes() {
         if (nodes < 1 || nodes > NODES_MAX) {
             throw usageError("--nodes must be from 1 to " + NODES_MAX + ", but was " + nodes);
         }
@@ -123,6 +133,7 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
                                 .map(node -> node.http().advertiseUrl())
                                 .toList()));
             }
+            hasBeenReady = true;
             terminal.out().println("ready");
             security.map(nodes -> nodes.hints(first)).ifPresent(hints -> hints.forEach(terminal.out()::println));
         } else if (!stopping.get()) {
@@ -130,7 +141,7 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
                     + "/n*/parley.log");
         }
         awaitQuietly(allGone);
-        throw failed("all nodes have exited");
+        throw failed("all nodes have exited; run the same command to start them again with their data");
     }
 
     private CommandFailure failed(String sentence) {
@@ -146,20 +157,42 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
             ClusterLayout layout, int number, Path secret, Map<String, String> all, CountDownLatch ready) {
         Map<String, String> settings = layout.settings(number, secret);
         settings.putAll(all);
+        nodeSettings.put(layout.name(number), settings);
+        return start(layout.name(number), settings, ready);
+    }
+
+    private synchronized NodeConfig start(String name, Map<String, String> settings, CountDownLatch ready) {
         NodeConfig config = config(settings);
-        String name = layout.name(number);
         var node = NodeProcess.start(name, settings, line -> {
             if (line.startsWith("ready ")) {
+                if (hasBeenReady) {
+                    terminal.out().println(name + " is ready again");
+                }
                 ready.countDown();
             } else {
                 terminal.err().println(name + ": " + line.replaceFirst("^parley: ", ""));
             }
         });
-        processes.add(node);
+        processes.put(name, node);
         terminal.out()
                 .println(name + " pid=" + node.pid() + " url=" + config.http().advertiseUrl());
         node.onExit(exitCode -> onExit(node, exitCode, ready));
         return config;
+    }
+
+    /** A node that the user started by hand would outlive this command, and keep its next start from using the data. */
+    private synchronized void restartDead() {
+        if (!hasBeenReady || stopping.get()) {
+            return;
+        }
+        if (dead.isEmpty()) {
+            terminal.err().println("parley: all nodes are running");
+        }
+        new TreeMap<>(nodeSettings).forEach((name, settings) -> {
+            if (dead.remove(name)) {
+                start(name, settings, new CountDownLatch(0));
+            }
+        });
     }
 
     /** The nodes read this environment, too, which may turn on TLS. */
@@ -169,7 +202,7 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
         return NodeConfig.from(sources);
     }
 
-    private void onExit(NodeProcess node, int exitCode, CountDownLatch ready) {
+    private synchronized void onExit(NodeProcess node, int exitCode, CountDownLatch ready) {
         if (stopping.get()) {
             return;
         }
@@ -180,6 +213,10 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
         }
         if (dead.size() == nodes) {
             allGone.countDown();
+        } else if (hasBeenReady) {
+            terminal.err()
+                    .println("to start " + node.name() + " again, run: kill -USR1 "
+                            + ProcessHandle.current().pid());
         }
     }
 
@@ -208,8 +245,8 @@ public final class ClusterCommand extends BaseCommand implements Runnable {
 
     private void stopAll() {
         stopping.set(true);
-        processes.forEach(NodeProcess::stop);
-        processes.forEach(node -> node.join(STOP_WITHIN));
+        processes.values().forEach(NodeProcess::stop);
+        processes.values().forEach(node -> node.join(STOP_WITHIN));
         Runtime.getRuntime().halt(exitCode.get());
     }
 
