@@ -66,7 +66,18 @@ final class BuildOptions {
     Path jar() {
         // A package has both jars in one directory.
         Path packaged = suiteJar().resolveSibling("parley.jar");
-        return jar.equals(Path.of(NodeBuild.JAR)) && !Files.exists(jar) && Files.exists(packaged) ? packaged : jar;
+        return jar.equals(Path.of(NodeBuild.JAR)) && !Files.exists(jar) && Files.exists(packaged)
+                ? packaged
+                : inCheckout(jar, NodeBuild.JAR);
+    }
+
+    /** The defaults are relative to the suite's checkout, which need not be the working directory. */
+    private static Path inCheckout(Path path, String defaultPath) {
+        return path.equals(Path.of(defaultPath)) && !Files.exists(path)
+                ? Checkout.of(suiteJar())
+                        .map(checkout -> checkout.root().resolve(path))
+                        .orElse(path)
+                : path;
     }
 
     /**
@@ -92,7 +103,7 @@ final class BuildOptions {
     }
 
     private Path overlay(String variant) {
-        Path overlay = variants.resolve(variant).toAbsolutePath();
+        Path overlay = inCheckout(variants, VARIANTS).resolve(variant).toAbsolutePath();
         if (!Files.isDirectory(overlay)) {
             throw new IllegalArgumentException("the faulty build " + overlay
                     + " does not exist; create it with ./mvnw -Pvariants -DskipTests package");

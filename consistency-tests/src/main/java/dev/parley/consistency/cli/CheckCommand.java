@@ -159,7 +159,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void writeReport(Path file, History history, Verdict verdict) {
-        String command = "./parley consistency check --model " + model
+        String command = RepeatOptions.launcher() + " consistency check --model " + model
                 + (initial == null ? "" : " --initial" + RepeatOptions.argument(initial))
                 + RepeatOptions.argument(file.toString());
         HtmlReport.Page page = new HtmlReport.Page(

@@ -3,6 +3,7 @@ package dev.parley.consistency.cli;
 import dev.parley.consistency.checker.Validity;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.cluster.NodeBuild;
+import dev.parley.consistency.run.RepeatOptions;
 import dev.parley.consistency.run.RunOutcome;
 import dev.parley.consistency.run.Runner;
 import dev.parley.consistency.run.TestBed;
@@ -159,8 +160,8 @@ final class ConvictCommand implements Callable<Integer> {
         Validity answer = Validity.UNKNOWN;
         String remark;
         try {
-            String command = "./parley consistency convict --variant " + variant.name() + " --runner " + runner
-                    + builds.command();
+            String command = RepeatOptions.launcher() + " consistency convict --variant " + variant.name()
+                    + " --runner " + runner + builds.command();
             RunOutcome outcome = new Runner(own, command)
                     .run(
                             variant.scenario(),

@@ -6,6 +6,7 @@ import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.fault.Faults;
 import dev.parley.consistency.run.Load;
 import dev.parley.consistency.run.Plan;
+import dev.parley.consistency.run.RepeatOptions;
 import dev.parley.consistency.run.RunOutcome;
 import dev.parley.consistency.run.Runner;
 import dev.parley.consistency.run.Steps;
@@ -195,7 +196,7 @@ final class RunCommand implements Callable<Integer> {
 
     /** Returns the command line that repeats a run. */
     static String command(RunnerOptions runner, Plan plan, boolean secure) {
-        return "./parley consistency run" + runner.command(secure) + " --workload " + plan.name()
+        return RepeatOptions.launcher() + " consistency run" + runner.command(secure) + " --workload " + plan.name()
                 + ApiOption.text(plan.apis())
                 + (plan.faults().isEmpty() ? "" : " --nemesis " + String.join(",", plan.faults())) + " --time "
                 + plan.time().toMillis() + "ms --clients "

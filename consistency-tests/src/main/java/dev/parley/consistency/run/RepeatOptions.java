@@ -7,6 +7,11 @@ import java.nio.file.Path;
 public final class RepeatOptions {
     private RepeatOptions() {}
 
+    /** Returns the launcher as the user has called it, so that the command works in the same directory. */
+    public static String launcher() {
+        return argument(System.getProperty("parley.launcher", "./parley")).strip();
+    }
+
     /** Returns the options that select a build, unless it is the default one. */
     public static String ofBuild(String image, Path jar) {
         return unlessDefault("--image", image, NodeBuild.IMAGE)

@@ -3,6 +3,7 @@ package dev.parley.consistency.scenario;
 import dev.parley.consistency.client.Api;
 import dev.parley.consistency.cluster.ClusterException;
 import dev.parley.consistency.run.Plan;
+import dev.parley.consistency.run.RepeatOptions;
 import dev.parley.consistency.run.RunFiles;
 import dev.parley.consistency.run.RunOutcome;
 import dev.parley.consistency.run.Runner;
@@ -42,11 +43,11 @@ record SideRun(TestContext context, List<Api> apis, Path directory) {
         switch (outcome.verdict().answer()) {
             case VALID -> {}
             case INVALID -> {
-                RunFiles.write(directory, outcome, "./parley soak");
+                RunFiles.write(directory, outcome, RepeatOptions.launcher() + " soak");
                 context.reportViolation(outcome.verdict().findings().getFirst().kind(), outcome.remark());
             }
             case UNKNOWN -> {
-                RunFiles.write(directory, outcome, "./parley soak");
+                RunFiles.write(directory, outcome, RepeatOptions.launcher() + " soak");
                 throw new ClusterException(outcome.remark());
             }
         }

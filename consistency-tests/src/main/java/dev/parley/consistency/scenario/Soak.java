@@ -148,7 +148,7 @@ public record Soak(String name, String summary, int rounds, Ability needs, Scrip
      */
     public Result run(NodeBuild build, Path directory, int times, int rate, long seed, Consumer<String> progress)
             throws InterruptedException {
-        String command = "./parley soak --only " + name + " --rounds " + times + " --seed " + seed
+        String command = RepeatOptions.launcher() + " soak --only " + name + " --rounds " + times + " --seed " + seed
                 + RepeatOptions.ofBuild(build.image(), build.jar());
         try {
             RunOutcome outcome = script.run(new Order(
