@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -39,6 +40,7 @@ public final class Programs implements AutoCloseable {
     private final Guarding guarding;
     private final Optional<ProgramAccess> access;
     private final Supplier<Duration> untilDeadline;
+    private final Supplier<Optional<UUID>> log;
 
     /** Of all guards so far: each must hear the heartbeat in time. */
     private final AtomicLong shortestPatienceMillis = new AtomicLong(Long.MAX_VALUE);
@@ -48,14 +50,20 @@ public final class Programs implements AutoCloseable {
             Thread.ofPlatform().daemon().name("process-heart").factory());
 
     public Programs(Guarding guarding) {
-        this(guarding, Optional.empty(), guarding.patience());
+        this(guarding, Optional.empty(), guarding.patience(), Optional::empty);
     }
 
     /**
      * @param access gives each program a token
      * @param untilDeadline how long programs may still run. The guards enforce this deadline even if the node's own threads are blocked.
+     * @param log the id of the cluster's log, by which a {@code parley} command knows where the program's fence applies
      */
-    public Programs(Guarding guarding, Optional<ProgramAccess> access, Supplier<Duration> untilDeadline) {
+    public Programs(
+            Guarding guarding,
+            Optional<ProgramAccess> access,
+            Supplier<Duration> untilDeadline,
+            Supplier<Optional<UUID>> log) {
+        this.log = log;
         this.guarding = guarding;
         this.access = access;
         this.untilDeadline = untilDeadline;
@@ -98,6 +106,10 @@ public final class Programs implements AutoCloseable {
         environment.putAll(more);
         environment.put("PARLEY_PROCESS", assignment.name());
         environment.put("PARLEY_TOKEN", Long.toString(assignment.token()));
+        environment.put(
+                "PARLEY_HELD",
+                "process/" + assignment.name() + ":" + assignment.token() + "@"
+                        + log.get().map(UUID::toString).orElse(""));
         environment.put("PARLEY_NODE", assignment.node());
         environment.put(ProcessGroup.MARK, mark);
         environment.put(Guard.LOCALE, "C.UTF-8");

@@ -81,14 +81,15 @@ class CommandProcessTest {
         var access = new ProgramAccess(
                 directory.resolve("access"), Optional.empty(), assignment -> assignment.name() + assignment.token());
         var guarding = Guarding.byThisProgram(() -> LONG, Map.of("PATH", System.getenv("PATH")), () -> new UUID(1, 2));
-        try (Programs withTokens = new Programs(guarding, Optional.of(access), guarding.patience())) {
-            String script = "cat $PARLEY_ACCESS_FILE; stat -c %a $PARLEY_ACCESS_FILE";
+        try (Programs withTokens =
+                new Programs(guarding, Optional.of(access), guarding.patience(), () -> Optional.of(new UUID(3, 4)))) {
+            String script = "cat $PARLEY_ACCESS_FILE; stat -c %a $PARLEY_ACCESS_FILE; echo $PARLEY_HELD";
             exit(withTokens.start(
                     List.of("sh", "-c", script),
                     TestProcesses.assignment("a", "command", "{}", 7, RestartPolicy.PERMANENT),
                     Map.of(),
                     (stream, line) -> said.add(line)));
-            assertEquals(List.of("Authorization: Bearer a7", "600"), said);
+            assertEquals(List.of("Authorization: Bearer a7", "600", "process/a:7@" + new UUID(3, 4)), said);
             Path file = directory.resolve("access").resolve(new UUID(1, 2).toString());
             await().atMost(LONG).until(() -> !Files.exists(file));
         }
@@ -98,7 +99,7 @@ class CommandProcessTest {
     void theGuardKillsAProgramAtTheDeadlineAlthoughTheHeartbeatContinues() {
         var untilDeadline = new AtomicReference<>(LONG);
         var guarding = Guarding.byThisProgram(() -> LONG, Map.of("PATH", System.getenv("PATH")), UUID::randomUUID);
-        try (Programs limited = new Programs(guarding, Optional.empty(), untilDeadline::get)) {
+        try (Programs limited = new Programs(guarding, Optional.empty(), untilDeadline::get, Optional::empty)) {
             RunningProcess program = limited.start(
                     List.of("sh", "-c", "echo started; sleep 1000"),
                     TestProcesses.assignment("a", "command", "{}", 7, RestartPolicy.PERMANENT),

@@ -76,7 +76,8 @@ class OtherUserTest {
                 Guarding.byThisProgram(() -> LONG, environment, UUID::randomUUID)
                         .as(user),
                 Optional.of(access),
-                () -> LONG);
+                () -> LONG,
+                Optional::empty);
     }
 
     private static InstanceExit exit(RunningProcess process) {

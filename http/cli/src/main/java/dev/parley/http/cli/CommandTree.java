@@ -20,6 +20,7 @@ import dev.parley.http.cli.help.AbsentCommand;
 import dev.parley.http.cli.help.BuildVersion;
 import dev.parley.http.cli.help.CommandHelp;
 import dev.parley.http.cli.help.CompletionCommand;
+import dev.parley.http.cli.help.ConsistencyCommand;
 import dev.parley.http.cli.help.FalseHelpFlag;
 import dev.parley.http.cli.help.RefusedOption;
 import dev.parley.http.cli.help.UnknownWords;
@@ -41,6 +42,7 @@ import dev.parley.http.cli.prove.ProveCommand;
 import dev.parley.http.cli.quota.QuotaCommands;
 import dev.parley.http.cli.run.RunProgramCommand;
 import dev.parley.http.cli.shared.client.CommentOption;
+import dev.parley.http.cli.shared.client.FenceOptions;
 import dev.parley.http.cli.shared.output.OutputForm;
 import dev.parley.http.cli.shared.output.PrintingCommand;
 import dev.parley.http.cli.shared.terminal.BaseCommand;
@@ -130,6 +132,7 @@ public final class CommandTree {
         all.put("cluster", () -> new ClusterCommand());
         all.put("node", () -> NodeCommand.line(terminal));
         all.put("bench", () -> BenchCommand.line());
+        all.put("consistency", () -> new ConsistencyCommand());
         all.put("kv", () -> KvCommands.line());
         all.put("quota", () -> QuotaCommands.line());
         all.put("config", () -> ConfigCommands.line());
@@ -175,6 +178,7 @@ public final class CommandTree {
             command.attach(terminal);
         }
         CommentOption.addTo(spec);
+        FenceOptions.addTo(spec);
         spec.addOption(OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
                 .description("Show this help.")

@@ -183,7 +183,7 @@ final class TypedCommandTest {
                     watch a                                     | 64 | unknown command watch; did you mean kv watch?
                     singleton ls                                | 64 | unknown command singleton; for supervised singletons and cron jobs, see parley process --help; for those of the libraries, run: parley election list
                     set_cluster_wide a 1                        | 64 | unknown command set_cluster_wide; to change a setting on all nodes, run: parley config set
-                    help consistency                            | 64 | unknown command consistency; the suite is a separate program; in a checkout, run: ./parley consistency --help
+                    help soak                                   | 64 | unknown command soak; the suite is a separate program; in a checkout, run: ./parley soak --help
                     whoami                                      | 64 | unknown command whoami; to see your user name, run: parley access show
                     process start p k --arguments {"a":1}{"b":2} | 64 | --arguments must be a JSON object, but was {"a":1}{"b":2}
                     --endpoint x                                | 64 | unknown flag --endpoint

@@ -39,8 +39,10 @@ public final class LockWaiter {
     private String ownFence = "";
     private boolean isFencedOut;
     private volatile @Nullable LeaseRenewer place;
+    private volatile String heldAs = "";
     private volatile boolean withdrawn;
     private boolean hasQueued;
+    private boolean hasSeenOutage;
 
     /**
      * @param kind lock, semaphore or election
@@ -66,6 +68,11 @@ public final class LockWaiter {
     /** Whether the wait has failed because the fence of {@link #fencedBy} has ended. */
     public boolean isFencedOut() {
         return isFencedOut;
+    }
+
+    /** The kind as which the name was held when a node last queued the request; empty if it named none. Any thread may call this. */
+    public String heldAs() {
+        return heldAs;
     }
 
     /** Like {@link #acquire}, and then renews the lease, because the grant may have been made long before its response arrived. */
@@ -157,6 +164,7 @@ public final class LockWaiter {
                     return json;
                 }
                 place = new LeaseRenewer(failover, json.path("lease").asString(""), ttl, "");
+                heldAs = json.path("held_as").asString("");
                 failures = 0;
             } catch (RequestFailure failure) {
                 recover(failure, remaining(wait, began));
@@ -231,7 +239,8 @@ public final class LockWaiter {
             entry = null;
         }
         // A command that has never reached a node fails at once, because its address may be wrong.
-        boolean outlastsOutage = hasQueued || !timeouts.isOnePass();
+        hasSeenOutage |= failure.is("no-quorum", "no-leader", "timed-out", "unknown-outcome", "stopping", "queue-full");
+        boolean outlastsOutage = hasQueued || hasSeenOutage || !timeouts.isOnePass();
         boolean mayContinue = lostPlace || (outlastsOutage && failure.isTemporary());
         if (withdrawn || left.isZero() || !mayContinue) {
             if (place != null && !ownsLease() && failure.isTemporary()) {

@@ -31,7 +31,16 @@ public final class CommandHelp {
             new Group("Run nodes", "dev", "cluster", "node"),
             new Group(
                     "Use the store", "kv", "config", "service", "run", "lease", "lock", "locks", "election", "process"),
-            new Group("Inspect and operate", "status", "doctor", "events", "hook", "members", "prove", "bench"),
+            new Group(
+                    "Inspect and operate",
+                    "status",
+                    "doctor",
+                    "events",
+                    "hook",
+                    "members",
+                    "prove",
+                    "bench",
+                    "consistency"),
             new Group(
                     "Control access",
                     "login",

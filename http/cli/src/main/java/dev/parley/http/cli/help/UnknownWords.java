@@ -196,8 +196,7 @@ public final class UnknownWords {
                     case "chat" ->
                         "every node serves the chat in the browser at /chat, and by HTTP below /v1/chat/rooms";
                     case "console", "ui" -> "every node serves the console in the browser at /console/";
-                    case "consistency", "soak" ->
-                        "the suite is a separate program; in a checkout, run: ./parley " + line + " --help";
+                    case "soak" -> "the suite is a separate program; in a checkout, run: ./parley " + line + " --help";
                     case "start", "serve", "server", "agent" ->
                         "to try Parley, run: parley dev; for a node of a real cluster, see: parley node --help";
                     case "keys", "scan", "mget", "kv keys", "kv scan" -> LIST_KEYS;

@@ -32,6 +32,7 @@ public final class KeyLoadCommand extends AskingCommand {
     private long applied;
     private long refused;
     private long unknown;
+    private boolean isFenced;
 
     @Override
     public void run() {
@@ -44,6 +45,9 @@ public final class KeyLoadCommand extends AskingCommand {
                 }
                 send(batch, finishedLines);
                 finishedLines = batches.lines();
+                if (isFenced) {
+                    break;
+                }
             }
         } catch (IOException unreadable) {
             throw withProgress(FileFailure.of(unreadable), finishedLines);
@@ -59,7 +63,8 @@ public final class KeyLoadCommand extends AskingCommand {
                 totals());
         if (refused + unknown > 0) {
             throw new CommandFailure(
-                    unknown > 0 ? ExitCode.UNAVAILABLE : ExitCode.FAILED, "the load is incomplete: " + totals());
+                    unknown > 0 ? ExitCode.UNAVAILABLE : ExitCode.FAILED,
+                    (isFenced ? "a lock was lost, so the load has stopped: " : "the load is incomplete: ") + totals());
         }
     }
 
@@ -93,6 +98,11 @@ public final class KeyLoadCommand extends AskingCommand {
 
     private void report(JsonNode failed) {
         JsonNode problem = failed.path("problem");
+        boolean wasFenced = isFenced;
+        isFenced |= problem.path("type").asString("").endsWith(":fenced");
+        if (wasFenced && !form.isJson()) {
+            return; // The remaining lines of the batch are refused for the same reason.
+        }
         String cause = Fields.cell(problem.has("detail") ? problem.path("detail") : problem.path("title"));
         terminal.err().println(form.isJson() ? failed : "line " + failed.path("line") + ": " + cause);
     }

@@ -5,9 +5,12 @@ import dev.parley.http.cli.shared.client.AskingCommand;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
 import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.OneLine;
+import dev.parley.store.command.Submission.Fence;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExitCodeGenerator;
@@ -19,9 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lock",
         description = "Runs a program while holding a lock. Exits with the program's exit code, and stops the"
-                + " program if the lock is lost. The program can send its environment variable"
-                + " PARLEY_FENCE in the Parley-Fence header, so that its writes are refused once the lock"
-                + " is lost.")
+                + " program if the lock is lost. From then on, the writes of the parley commands that it runs are"
+                + " refused. For its own requests, the program can send the variable PARLEY_FENCE in the header"
+                + " Parley-Fence.")
 public final class GuardedRunCommand extends AskingCommand implements IExitCodeGenerator {
     @Mixin
     LockAcquisition acquisition = new LockAcquisition();
@@ -61,9 +64,10 @@ public final class GuardedRunCommand extends AskingCommand implements IExitCodeG
     @Override
     public void run() {
         Duration gracePeriod = LeaseKeeper.duration("--stop-timeout", stopTimeout);
+        Function<Fence, Map<String, String>> variables = endpoint.fences().variablesForProgram(terminal);
         HeldGrant grant = acquisition.hold(endpoint, terminal, name, limit);
         try {
-            exitCode = new LockedJob(name, grant, gracePeriod, terminal).run(program);
+            exitCode = new LockedJob(name, grant, gracePeriod, terminal).run(program, variables.apply(grant.fence()));
         } catch (IOException notStarted) {
             throw new CommandFailure(
                     ExitCode.FAILED, program.getFirst() + " cannot be run: " + notStarted.getMessage());

@@ -3,6 +3,8 @@ package dev.parley.http.cli.lock;
 import dev.parley.client.failover.LockWaiter;
 import dev.parley.http.cli.lease.LeaseKeeper;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.http.message.FenceText;
+import dev.parley.store.command.Submission.Fence;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import tools.jackson.databind.JsonNode;
@@ -22,9 +24,8 @@ public final class HeldGrant implements AutoCloseable {
         return grant.json();
     }
 
-    /** The value for the header {@code Parley-Fence}. */
-    public String fence() {
-        return grant.fence();
+    Fence fence() {
+        return FenceText.parse(grant.fence());
     }
 
     /** Completes when the grant has ended, or when renewals have failed until only a quarter of the TTL is left. */

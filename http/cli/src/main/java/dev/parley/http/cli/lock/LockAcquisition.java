@@ -5,6 +5,7 @@ import dev.parley.client.failover.RequestFailure;
 import dev.parley.client.failover.RequestTimeouts;
 import dev.parley.http.cli.lease.LeaseKeeper;
 import dev.parley.http.cli.lease.SignalCleanup;
+import dev.parley.http.cli.shared.client.CommandFences;
 import dev.parley.http.cli.shared.client.Endpoint;
 import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.output.WaitNotice;
@@ -13,8 +14,11 @@ import dev.parley.http.cli.shared.terminal.ExitCode;
 import dev.parley.http.cli.shared.terminal.HostName;
 import dev.parley.http.cli.shared.terminal.OneLine;
 import dev.parley.http.cli.shared.terminal.Terminal;
+import dev.parley.store.command.Submission.Fence;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
@@ -24,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class LockAcquisition {
     private static final Duration FOREVER = Duration.ofDays(36_500);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(20);
+    private static final String HELD_AS = "held_as";
 
     @Option(
             names = "--ttl",
@@ -81,12 +86,40 @@ public final class LockAcquisition {
                     : new Claim("semaphore", name, request.put("limit", limit));
         }
 
+        Claim under(String lease) {
+            return new Claim(kind, name, request.deepCopy().put("lease", lease));
+        }
+
+        /** How many can hold the name at once. */
+        long limit() {
+            return request.path("limit").asLong(1);
+        }
+
         String subject() {
             return "the " + kind + " " + name;
         }
+
+        /** @param heldAs the kind that the node has named, or empty */
+        String awaited(String heldAs) {
+            return isOwnKind(heldAs) ? subject() : subject() + ", whose name is held as " + withArticle(heldAs);
+        }
+
+        String refusal(String heldAs) {
+            if (!isOwnKind(heldAs)) {
+                return subject() + " is not free, because its name is held as " + withArticle(heldAs);
+            }
+            return (kind.equals("election") ? "another candidate leads " : "another client holds ") + subject();
+        }
+
+        private boolean isOwnKind(String heldAs) {
+            return heldAs.isEmpty() || heldAs.equals(kind);
+        }
+
+        private static String withArticle(String kind) {
+            return kind.equals("election") ? "an election, such as a library's singleton or job" : "a " + kind;
+        }
     }
 
-    @SuppressWarnings("try") // The notice and the cleanup only need to be closed.
     <T> T acquire(
             Endpoint endpoint,
             Terminal terminal,
@@ -96,28 +129,73 @@ public final class LockAcquisition {
         if (!lease.isEmpty() && ttl != null) {
             throw new CommandFailure(ExitCode.USAGE, "--ttl and --lease cannot be combined");
         }
-        ObjectNode request =
-                lease.isEmpty() ? claim.request() : claim.request().deepCopy().put("lease", lease);
-        var waiter = new LockWaiter(
-                endpoint.failover(terminal),
-                claim.kind(),
-                claim.name(),
-                request,
-                ttl(),
-                RequestTimeouts.onePass(RESPONSE_TIMEOUT));
+        Claim leased = lease.isEmpty() ? claim : claim.under(lease);
         Duration timeout = wait.isEmpty() ? FOREVER : LeaseKeeper.duration("--wait", wait);
-        String question = wait.isEmpty() ? "" : "whether " + claim.subject() + " is free";
-        try (var notice = WaitNotice.start(terminal, claim.subject());
+        try {
+            var outer = new OuterGrants(endpoint.fences().inherited(terminal, claim.name()));
+            List<Fence> fences = concat(endpoint.fences().given(), outer.ofProcess());
+            List<Fence> blocking = outer.blocking(claim.kind(), claim.limit());
+            if (!blocking.isEmpty() && timeout.isPositive()) {
+                // Only the node knows whether the outer lock is still held: this command may have outlived it.
+                try {
+                    return attempt(endpoint, terminal, leased, concat(fences, blocking), Duration.ZERO, operation);
+                } catch (CommandFailure failure) {
+                    requireNoSelfWait(claim, blocking, failure);
+                }
+            }
+            return attempt(endpoint, terminal, leased, fences, timeout, operation);
+        } catch (CommandFailure failure) {
+            throw failure.whileAsking(wait.isEmpty() ? "" : "whether " + claim.subject() + " is free");
+        }
+    }
+
+    private static List<Fence> concat(List<Fence> first, List<Fence> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+
+    /** Returns if an ordinary wait can succeed, because the outer lock was lost or is not what excludes the claim. */
+    private static void requireNoSelfWait(Claim claim, List<Fence> blocking, CommandFailure failure) {
+        if (failure.type().equals("fenced")) {
+            return;
+        }
+        if (!failure.type().equals("lock-held")) {
+            throw failure;
+        }
+        String heldAs = failure.problem().path(HELD_AS).asString(claim.kind());
+        for (Fence outer : blocking) {
+            if (outer.kind().equals(heldAs)) {
+                throw failure.withMessage("this command runs under a parley lock that already holds the " + outer.kind()
+                                + " " + outer.name() + ", so it would wait for itself")
+                        .withAdvice("Run the inner program without a lock, or use another name for the inner lock.");
+            }
+        }
+    }
+
+    @SuppressWarnings("try") // The notice and the cleanup only need to be closed.
+    private <T> T attempt(
+            Endpoint endpoint,
+            Terminal terminal,
+            Claim claim,
+            List<Fence> fences,
+            Duration timeout,
+            BiFunction<LockWaiter, Duration, T> operation) {
+        LockWaiter waiter = new LockWaiter(
+                        endpoint.failover(terminal),
+                        claim.kind(),
+                        claim.name(),
+                        claim.request(),
+                        ttl(),
+                        RequestTimeouts.onePass(RESPONSE_TIMEOUT))
+                .fencedBy(CommandFences.header(fences));
+        try (var notice = WaitNotice.start(terminal, () -> claim.awaited(waiter.heldAs()));
                 var cleanup = new SignalCleanup(waiter::withdraw)) {
             return operation.apply(waiter, timeout);
         } catch (RequestFailure refused) {
             CommandFailure failure = FailureMessages.of(refused);
-            String others = claim.kind().equals("election") ? "another candidate leads " : "another client holds ";
             throw refused.is("lock-held")
-                    ? failure.withMessage(others + claim.subject())
-                    : failure.whileAsking(question);
-        } catch (CommandFailure local) {
-            throw local.whileAsking(question);
+                    ? failure.withMessage(
+                            claim.refusal(failure.problem().path(HELD_AS).asString("")))
+                    : endpoint.fences().explain(failure, fences);
         }
     }
 }

@@ -50,13 +50,14 @@ public final class LockedJob {
     /**
      * Runs the program and releases the lock. If a signal has stopped the job, this JVM then dies of that signal.
      *
+     * @param fences the variables that tell the program what it runs under
      * @return the program's exit code
      * @throws CommandFailure if the lock was lost
      */
     @SuppressWarnings("try") // The signal handlers only have to be installed until the lock is released.
-    public int run(List<String> program) throws IOException, InterruptedException {
+    public int run(List<String> program, Map<String, String> fences) throws IOException, InterruptedException {
         Map<String, String> environment = ProgramEnvironment.ofCaller(System.getenv());
-        environment.put("PARLEY_FENCE", grant.fence());
+        environment.putAll(fences);
         try (var signals = new PosixSignals(STOP_SIGNALS, this::signalReceived)) {
             int exitCode;
             try (grant;

@@ -1,6 +1,7 @@
 package dev.parley.http.cli.process;
 
 import dev.parley.http.cli.shared.client.AskingCommand;
+import dev.parley.http.cli.shared.client.FailureMessages;
 import dev.parley.http.cli.shared.output.Fields;
 import dev.parley.http.cli.shared.output.WaitNotice;
 import dev.parley.http.cli.shared.terminal.CommandFailure;
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 @Command(name = "run", description = "Runs a cron job now, or as soon as its current run has ended.")
 final class ProcessRunCommand extends AskingCommand {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     @Option(
             names = "--wait",
@@ -49,7 +51,7 @@ final class ProcessRunCommand extends AskingCommand {
     private JsonNode awaitEnd(String path, List<JsonNode> earlier) {
         try (var notice = WaitNotice.start(terminal, "the run of " + name + " to end")) {
             while (true) {
-                JsonNode job = get(path).json();
+                JsonNode job = readThroughOutages(path);
                 boolean isQueued = job.path("run_requested").asBoolean(false);
                 if (!isQueued) {
                     JsonNode run = job.path("runs")
@@ -68,6 +70,22 @@ final class ProcessRunCommand extends AskingCommand {
                             + (isQueued ? "remains requested" : "was interrupted"));
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            }
+        }
+    }
+
+    /** A failure would make a script think that the run has ended, although it goes on during an election or a restart. */
+    private JsonNode readThroughOutages(String path) {
+        while (true) {
+            try {
+                return get(path).json();
+            } catch (CommandFailure failure) {
+                if (!FailureMessages.isTemporary(failure)
+                        || Thread.currentThread().isInterrupted()) {
+                    throw failure;
+                }
+                warn("the cluster does not answer; still waiting for the run of " + name);
+                LockSupport.parkNanos(RETRY_DELAY.toNanos());
             }
         }
     }

@@ -57,7 +57,7 @@ final class HelpExamplesTest {
             "runs nodes until it is stopped",
             "login",
             "needs an identity provider and a browser",
-            "bench",
+            "(bench|consistency)",
             "keeps the machine busy",
             "run",
             "needs Node.js or nginx",
@@ -220,7 +220,7 @@ final class HelpExamplesTest {
     private void remember(String command, String printed) {
         switch (command) {
             case "lease grant" -> replacements.put("42", printed);
-            case "locks acquire" -> replacements.put("43", printed);
+            case "locks acquire" -> replacements.putAll(Map.of("43", printed, "printer:43", "printer:" + printed));
             case "election campaign" -> replacements.put("44", printed);
             case "admin" ->
                 environment.put(AccessFile.VARIABLE, file("ann.access").toString());

@@ -81,7 +81,8 @@ public final class ProcessParts implements ProcessService, AutoCloseable {
             NodeEnvironment ambient) {
         Consumer<String> halt = why -> faults.fault(why, new IllegalStateException(why));
         var agent = new ProcessAgent(node, replica, session, ambient.nanos(), halt);
-        Programs programs = ProgramSetup.open(config, session, agent::untilDeadline, directories, sign, ambient);
+        Programs programs =
+                ProgramSetup.open(config, session, agent::untilDeadline, replica::log, directories, sign, ambient);
         NodeKinds kinds = NodeKinds.open(config, plugins, programs, outgoing, replica, ambient);
         var host = new Supervisor(new Supervisor.Parts(
                 kinds.kinds(),

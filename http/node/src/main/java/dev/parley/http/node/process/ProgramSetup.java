@@ -49,6 +49,7 @@ final class ProgramSetup {
             ProcessSettings config,
             Supplier<Duration> session,
             Supplier<Duration> untilDeadline,
+            Supplier<Optional<UUID>> log,
             ProcessDirectories directories,
             UnaryOperator<String> sign,
             NodeEnvironment ambient) {
@@ -60,14 +61,14 @@ final class ProgramSetup {
         if (config.user().isEmpty()) {
             var access = new ProgramAccess(directories.access(), Optional.empty(), token);
             clear(access);
-            return new Programs(guarding, Optional.of(access), untilDeadline);
+            return new Programs(guarding, Optional.of(access), untilDeadline, log);
         }
         try {
             ProgramUser user = ProgramUser.find(config.user().get());
             var access = new ProgramAccess(outside(directories.data()), Optional.of(user.ids()), token);
             new UserTrial(user).run(access, directories.data());
             clear(access);
-            return new Programs(guarding.as(user), Optional.of(access), untilDeadline);
+            return new Programs(guarding.as(user), Optional.of(access), untilDeadline, log);
         } catch (UnusableUser refused) {
             throw new ConfigException(Setting.PROCESSES_USER.key() + " " + refused.getMessage());
         }

@@ -27,6 +27,7 @@ public final class Endpoint implements SharedJson {
 
     final CommentOption comment = new CommentOption();
 
+    private final CommandFences fences = new CommandFences(this);
     private final TokenLookup tokens = new TokenLookup();
 
     private String usualUrls = NodeUrl.DEFAULT_ADDRESS;
@@ -81,7 +82,7 @@ public final class Endpoint implements SharedJson {
     }
 
     /**
-     * One request.
+     * One request. A write carries the command's {@linkplain CommandFences fences}.
      *
      * @param path encoded already
      * @throws CommandFailure when nobody answers, or with the problem's own words when the answer is an error
@@ -103,8 +104,9 @@ public final class Endpoint implements SharedJson {
         installTls(terminal);
         List<NodeUrl> nodes = nodes(terminal);
         try {
-            return new NodeRequest(nodes, method, path, body, comment.addTo(method, headers), answersWithin)
-                    .fetch(terminal, () -> credentials(terminal));
+            return fences.send(terminal, method, path, comment.addTo(method, headers), all -> new NodeRequest(
+                            nodes, method, path, body, all, answersWithin)
+                    .fetch(terminal, () -> credentials(terminal)));
         } catch (CommandFailure failure) {
             throw headers.containsKey("Authorization")
                     ? failure
@@ -112,7 +114,11 @@ public final class Endpoint implements SharedJson {
         }
     }
 
-    /** Access to the nodes for leases, locks and streams. Use {@link FailureMessages} to report its failures. */
+    public CommandFences fences() {
+        return fences;
+    }
+
+    /** Access to the nodes for leases, locks and streams. It adds no fences. Use {@link FailureMessages} to report its failures. */
     public Failover failover(Terminal terminal) {
         installTls(terminal);
         return NodeRequest.failover(

@@ -4,6 +4,7 @@ import dev.parley.http.cli.shared.terminal.StreamKind;
 import dev.parley.http.cli.shared.terminal.Terminal;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Tells the user what a command is waiting for, once the wait has lasted two seconds. The notice is one line on standard error, and it is
@@ -22,6 +23,11 @@ public final class WaitNotice implements AutoCloseable {
      * @param subject completes the sentence "waiting for …"
      */
     public static WaitNotice start(Terminal terminal, String subject) {
+        return start(terminal, () -> subject);
+    }
+
+    /** For a subject that becomes more precise during the wait. */
+    public static WaitNotice start(Terminal terminal, Supplier<String> subject) {
         var notice = new WaitNotice();
         if (terminal.errKind() == StreamKind.TERMINAL) {
             Thread.ofPlatform().daemon().name("wait-notice").start(() -> notice.printAfterDelay(terminal, subject));
@@ -34,7 +40,7 @@ public final class WaitNotice implements AutoCloseable {
         return new WaitNotice();
     }
 
-    private synchronized void printAfterDelay(Terminal terminal, String subject) {
+    private synchronized void printAfterDelay(Terminal terminal, Supplier<String> subject) {
         long deadline = System.nanoTime() + DELAY.toNanos();
         try {
             for (long left = DELAY.toNanos(); !isOver && left > 0; left = deadline - System.nanoTime()) {
@@ -47,7 +53,7 @@ public final class WaitNotice implements AutoCloseable {
             // A progress line may occupy the current line; it is drawn again below the notice.
             String clear = Colors.canMove(terminal.environment()) ? ProgressLine.CLEAR : "";
             terminal.rawErr().print(clear);
-            terminal.err().println("parley: waiting for " + subject);
+            terminal.err().println("parley: waiting for " + subject.get());
         }
     }
 
