@@ -176,7 +176,7 @@ final class LeaseAndLockCommandsTest {
         locks acquire a --ttl 1m --lease 1  | 64 | --ttl and --lease cannot be combined
         locks acquire a --ttl 1s            | 64 | --ttl must be from 10s to 24h
         locks release a first               | 64 | is not a 64-bit integer
-        election observe a/b                | 1  | 400
+        election observe ..                 | 1  | 400
         """)
     void badInputIsRefusedWithItsCause(String line, int exitCode, String message) {
         run(line).assertFails(exitCode, message);
