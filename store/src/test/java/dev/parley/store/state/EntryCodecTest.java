@@ -13,12 +13,15 @@ import dev.parley.store.command.Command;
 import dev.parley.store.command.EncodedSubmission;
 import dev.parley.store.command.EntryCodec;
 import dev.parley.store.command.EntryCodec.Decoded;
+import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.LogEntry;
 import dev.parley.store.command.Submission;
 import dev.parley.store.data.BinaryWriter;
+import dev.parley.store.data.Bounds;
 import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Key;
 import dev.parley.store.data.Limits;
+import dev.parley.store.data.LockName;
 import dev.parley.store.data.RecordTail;
 import dev.parley.store.merkle.Sha256;
 import java.lang.reflect.RecordComponent;
@@ -152,7 +155,9 @@ final class EntryCodecTest {
                 .sorted(Comparator.comparing(Class::getSimpleName))
                 .forEach(kind -> {
                     String name = kind.getSimpleName();
-                    RandomRecords random = new RandomRecords(new SplittableRandom(name.hashCode())).withoutTails();
+                    RandomRecords random = new RandomRecords(new SplittableRandom(name.hashCode()))
+                            .withoutTails()
+                            .only(EntryCodecTest::hasLockNameOfTheFirstRelease);
                     for (int count = 0; count < 20; count++) {
                         Command command = (Command) random.any(kind);
                         if (command.sinceLevel() == EntryCodec.LOWEST_LEVEL) {
@@ -163,6 +168,15 @@ final class EntryCodecTest {
                     }
                 });
         assertEquals("e3ddc3ec356fdf2226597dff2e477c420a772d9f2581b4df8406a31f5bcf98b1", Sha256.hex(all));
+    }
+
+    private static boolean hasLockNameOfTheFirstRelease(Object made) {
+        return switch (made) {
+            case LockName lock -> Bounds.isName(lock.name());
+            case LockCommand.PutGuard put -> Bounds.isName(put.lock());
+            case LockCommand.DeleteGuard delete -> Bounds.isName(delete.lock());
+            default -> true;
+        };
     }
 
     @Test

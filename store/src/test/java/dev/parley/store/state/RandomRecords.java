@@ -20,6 +20,7 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Records of every kind that a sealed interface permits, from a seed: what is new is tried without a word here. */
@@ -42,6 +43,7 @@ final class RandomRecords {
     private final SplittableRandom random;
     private final Values chosen;
     private boolean tails = true;
+    private Predicate<Object> accepted = made -> true;
 
     RandomRecords(SplittableRandom random) {
         this(random, (component, type) -> Optional.empty());
@@ -55,6 +57,12 @@ final class RandomRecords {
     /** Leaves tagged components at their defaults, so that a seed yields the same records as before they were added. */
     RandomRecords withoutTails() {
         tails = false;
+        return this;
+    }
+
+    /** Draws a record again as if its constructor had refused it, so that a seed yields the same records after a limit was widened. */
+    RandomRecords only(Predicate<Object> accepted) {
+        this.accepted = accepted;
         return this;
     }
 
@@ -88,7 +96,10 @@ final class RandomRecords {
                                 : value(component, component.getGenericType()))
                         .toArray();
                 try {
-                    return constructor.newInstance(values);
+                    Object made = constructor.newInstance(values);
+                    if (accepted.test(made)) {
+                        return made;
+                    }
                 } catch (InvocationTargetException refused) {
                     if (!(refused.getCause() instanceof IllegalArgumentException)) {
                         throw refused;

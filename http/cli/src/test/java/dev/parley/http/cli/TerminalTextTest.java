@@ -62,6 +62,7 @@ final class TerminalTextTest {
             "dev", "runs a node until it is stopped; LogLinesTest covers the node's log",
             "node", "runs a node until it is stopped",
             "cluster", "runs nodes until it is stopped",
+            "consistency", "only names the suite, which the launcher starts",
             "bench", "keeps the machine busy, and prints only figures",
             "bench compare", "needs etcd, and prints only figures",
             "train", "keeps the machine busy with nodes of its own",

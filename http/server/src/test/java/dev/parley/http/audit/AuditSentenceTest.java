@@ -24,7 +24,7 @@ final class AuditSentenceTest {
         }));
         unread.removeAll(List.of("""
                 Aborted Acknowledged Appended Approved Asked Called Campaigned Changed Checked Cleared Compacted Compared Continued
-                Counted Created Deleted Demoted Finished Froze Joined Listed Loaded Looked Migrated Opened Paused Posted Previewed
+                Counted Created Deleted Demoted Finished Froze Joined Listed Loaded Looked Marked Migrated Opened Paused Posted Previewed
                 Promoted Protected Published Ran Read Registered Rejected Released Removed Renewed Replaced Reported Requested Resealed
                 Resigned Restarted Restored Returned Revoked Rolled Saved Sealed Searched Sent Set Showed Signed Started Stopped
                 Submitted Tested Unfroze Updated Watched""".split("\\s+")));
