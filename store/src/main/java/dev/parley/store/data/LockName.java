@@ -9,6 +9,12 @@ public record LockName(Kind kind, String name) {
     public static final String RULE = "A name must be 1 to 128 characters of UTF-8 without control characters, must not"
             + " begin or end with white space, and must not be . or .. alone.";
 
+    /**
+     * The kinds of a name with this prefix do not exclude each other. Every version of {@code parley run} takes its turns at a semaphore
+     * there, and records a failure with the lock of the same name, which is the only name that its role grants.
+     */
+    public static final String RESTARTS = "restarts.";
+
     /** White space that is not a control character. The list is explicit, because the rule must not change with the JDK's Unicode. */
     private static final String SPACE = "[ \\u00A0\\u1680\\u2000-\\u200A\\u202F\\u205F\\u3000\\uFEFF]";
 

@@ -16,7 +16,8 @@ final class ProcessTurns {
      * them be served. Without waiters, any turn that the process has is earlier than all that are to come.
      */
     static Outcome around(BatchContext run, String name, Supplier<Outcome> command) {
-        if (!run.hasOneHolder() || !NameClaims.of(run.map(), name).hasWaiters()) {
+        if (!NameClaims.hasOneHolder(name, run.formatLevel())
+                || !NameClaims.of(run.map(), name).hasWaiters()) {
             return command.get();
         }
         boolean claimed = isClaimed(run, name);

@@ -40,6 +40,11 @@ public final class NameClaims {
         this.process = process;
     }
 
+    /** Whether the kinds of this name exclude each other. */
+    public static boolean hasOneHolder(String name, int formatLevel) {
+        return formatLevel >= EntryCodec.LEVEL_OF_ONE_HOLDER && !name.startsWith(LockName.RESTARTS);
+    }
+
     /** Of all kinds, whatever the format level is. */
     public static NameClaims of(MapView view, String name) {
         Map<Kind, Lock> locks = new EnumMap<>(Kind.class);
@@ -51,7 +56,7 @@ public final class NameClaims {
 
     /** Those that concern a request for this lock at a format level. */
     public static NameClaims around(MapView view, LockName name, int formatLevel) {
-        if (formatLevel >= EntryCodec.LEVEL_OF_ONE_HOLDER) {
+        if (hasOneHolder(name.name(), formatLevel)) {
             return of(view, name.name());
         }
         Map<Kind, Lock> locks = new EnumMap<>(Kind.class);
@@ -70,7 +75,7 @@ public final class NameClaims {
      */
     public static Optional<Kind> obstacleTo(
             MapView view, Process process, List<Placement> placements, int formatLevel) {
-        if (formatLevel < EntryCodec.LEVEL_OF_ONE_HOLDER
+        if (!hasOneHolder(process.name(), formatLevel)
                 || placements.stream().anyMatch(placement -> placement.isOf(process) && placement.isActive(view))) {
             return Optional.empty();
         }

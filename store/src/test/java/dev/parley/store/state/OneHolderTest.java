@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.parley.store.command.AccessCommand;
+import dev.parley.store.command.Command.LeaseChoice;
 import dev.parley.store.command.LockCommand;
 import dev.parley.store.command.Outcome;
 import dev.parley.store.command.PlacementCommand;
@@ -21,10 +22,13 @@ import dev.parley.store.command.ProcessCommand.SteerProcess.Wish;
 import dev.parley.store.command.Submission;
 import dev.parley.store.command.Submission.Fence;
 import dev.parley.store.data.Asks;
+import dev.parley.store.data.Bytes;
 import dev.parley.store.data.Lock;
+import dev.parley.store.data.LockName;
 import dev.parley.store.view.Locks;
 import dev.parley.store.view.Processes;
 import dev.parley.store.view.Processes.Placement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -64,6 +68,32 @@ final class OneHolderTest {
             assertEquals(List.of(owner), name.holders());
             name.release(owner);
         }
+    }
+
+    @Test
+    void aFailedRestartIsRecordedDuringATurnAndDoesNotBlockTheNextTurn() {
+        name.upgrade();
+        long turn = assertInstanceOf(Outcome.LockGranted.class, askForRestarts(SEMAPHORE, "first"))
+                .holder()
+                .token();
+        assertInstanceOf(Outcome.LockQueued.class, askForRestarts(SEMAPHORE, "second"));
+
+        assertInstanceOf(Outcome.LockGranted.class, askForRestarts(LOCK, "first"));
+        name.run(new LockCommand.Release(restarts(SEMAPHORE), turn));
+
+        Lock turns = Locks.find(name.script.map, restarts(SEMAPHORE)).orElseThrow();
+        assertEquals(
+                List.of("second"),
+                turns.holders().stream().map(holder -> holder.claim().owner()).toList());
+    }
+
+    private Outcome askForRestarts(LockName.Kind kind, String owner) {
+        var lease = new LeaseChoice.Own(Duration.ofHours(1));
+        return name.run(new LockCommand.Acquire(restarts(kind), owner, lease, 1, 1, Bytes.EMPTY, true));
+    }
+
+    private static LockName restarts(LockName.Kind kind) {
+        return new LockName(kind, "restarts.orders.prod");
     }
 
     @Test

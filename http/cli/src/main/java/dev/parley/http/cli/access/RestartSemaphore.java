@@ -1,5 +1,6 @@
 package dev.parley.http.cli.access;
 
+import dev.parley.store.data.LockName;
 import dev.parley.store.merkle.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -11,7 +12,7 @@ import java.util.stream.Collectors;
  * these names, so no two services may share one, and no application's prefix may cover the names of another application.
  */
 public final class RestartSemaphore {
-    public static final String PREFIX = "restarts.";
+    public static final String PREFIX = LockName.RESTARTS;
 
     /** The limit for the service's name and for its profiles, so that both fit into the 128 characters of a lock's name. */
     private static final int PART_CHARS_MAX = 59;
