@@ -154,7 +154,7 @@ KINDS = {
     "1 of 3": lambda client, **options: client.semaphore("a", 3, **options),
     "2 of 3": lambda client, **options: client.semaphore("a", 3, permits=2, **options),
 }
-COMPATIBLE = [{"shared"}, {"1 of 3"}, {"1 of 3", "2 of 3"}]
+COMPATIBLE = [{"shared"}, {"1 of 3"}, {"2 of 3"}, {"1 of 3", "2 of 3"}]
 
 
 @pytest.mark.parametrize("outer", KINDS)
@@ -168,6 +168,11 @@ def test_a_thread_does_not_wait_for_what_it_holds(node, client, locks, outer):
             with pytest.raises(parley.ParleyError, match="already holds") as raised:
                 acquire(client, wait=60)
             assert (raised.value.outcome, len(node.requests)) == ("not-applied", sent)
+
+
+def test_a_thread_may_wait_for_a_permit_that_it_has_handed_to_a_worker(node, client, locks):
+    handed_on = [client.semaphore("a", 2, wait=60) for _ in range(2)]
+    assert client.semaphore("a", 2, wait=60).held and all(permit.held for permit in handed_on)
 
 
 def test_the_node_decides_for_all_who_do_not_wait_for_themselves(node, client, locks):

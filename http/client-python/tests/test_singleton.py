@@ -84,6 +84,17 @@ def test_a_function_that_resigns_or_obeys_has_not_returned_early(node, client, l
     assert (resignations(node), marks(node), caplog.messages) == (2, [], [])
 
 
+def test_a_callback_that_closes_its_task_does_not_wait_for_itself(node, client, locks):
+    terms, stopped = queue.Queue(), threading.Event()
+    task = client.singleton("a", terms.put, ttl=20)
+    term = terms.get(timeout=5)
+    term.on_stop(stopped.set)
+    term.on_stop(task.close)
+    term.stopping.set()
+    assert stopped.wait(10)
+    eventually(lambda: resignations(node))
+
+
 def test_a_hanging_callback_costs_the_term_and_prevents_the_next_one(node, client, locks):
     def lead(term):
         term.on_stop(finished.wait)

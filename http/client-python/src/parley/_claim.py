@@ -47,12 +47,13 @@ class Claim:
         return f"process/{_encode(self.name)}:{token}" if is_own else ""
 
     def fits_beside(self, held: Sequence["Claim"]) -> bool:
-        """Whether the cluster can grant this claim while these claims of the same name are held."""
-        if any(each.kind != self.kind for each in held):
-            return False
-        if self.shared and all(each.shared for each in held):
-            return True
-        return sum(each.permits for each in held) + self.permits <= self.limit
+        """Whether a thread that has acquired these claims of the same name may wait for this one.
+
+        It may always wait for further permits, because it may have handed the earlier ones to its workers.
+        """
+        return all(
+            each.kind == self.kind and (self.kind == "semaphore" or (each.shared and self.shared)) for each in held
+        )
 
 
 def check_ttl(ttl: float) -> float:

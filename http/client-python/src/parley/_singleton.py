@@ -128,6 +128,9 @@ class Candidate(Task):
         if self._term:
             self._term.stopping.set()
 
+    def _is_calling(self) -> bool:
+        return super()._is_calling() or (self._term is not None and self._term._stop_callbacks.is_calling())
+
     def _release(self) -> None:
         if self._term:
             self._term.release()

@@ -32,11 +32,14 @@ class StopCallbacks:
 
     def finish(self) -> None:
         """Returns when all callbacks have run, or their grace is over. `stopping` must be set."""
-        if self._thread is threading.current_thread():
+        if self.is_calling():
             while callback := self._take():
                 self._call(callback)
         elif not self.wait(self._start_grace() - time.monotonic()):
             _log.warning("the stop callbacks of %s have not returned after %.0f s", self._name, self._grace)
+
+    def is_calling(self) -> bool:
+        return self._thread is threading.current_thread()
 
     def wait(self, timeout: float | None = None) -> bool:
         with self._changed:

@@ -43,7 +43,7 @@ class Task:
         """Ends the work. Waits until it has ended, unless the caller is the task's own callback."""
         _fork.notice()
         self._stop()
-        if self._thread is threading.current_thread():
+        if self._is_calling():
             # A function that closes its own task and then goes on must not keep its term either.
             threading.Thread(target=self.close, name=f"parley: closing {self._subject}", daemon=True).start()
             return
@@ -64,6 +64,10 @@ class Task:
     def _step(self) -> None:
         """Is called again whenever it returns or raises. It calls `_succeeded` once a node has served it."""
         raise NotImplementedError
+
+    def _is_calling(self) -> bool:
+        """Whether the end of the task waits for the current thread."""
+        return self._thread is threading.current_thread()
 
     def _release(self) -> None:
         """Gives up what the task holds in the cluster."""
