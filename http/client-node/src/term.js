@@ -1,4 +1,5 @@
 "use strict";
+const { AsyncLocalStorage } = process.getBuiltinModule("node:async_hooks");
 const { checkCall, checkEnding } = require("./arguments.js");
 const { asOwner } = require("./claims.js");
 const { ParleyError, hasCode, messageOf } = require("./errors.js");
@@ -7,6 +8,9 @@ const { checkFunction } = require("./settings.js");
 const { Monitor, anyOf } = require("./signals.js");
 
 /** @import * as api from "../index.js" */
+
+/** @type {import("node:async_hooks").AsyncLocalStorage<Leadership>} The term whose stop callback is the caller. */
+const beingStopped = new AsyncLocalStorage();
 
 /** One period of leadership, from the election until the program's stop callbacks have run. */
 class Leadership {
@@ -68,10 +72,12 @@ class Leadership {
     await this.#monitor.until(() => this.#stopping === 0);
   }
 
-  #resign() {
+  async #resign() {
     const { lock } = this.#holding;
     this.#resigning.abort(new ParleyError("lock-released", `the lock ${lock.name} was released`));
-    return (this.#resignation ??= this.#releaseWhenStopped());
+    this.#resignation ??= this.#releaseWhenStopped();
+    // The release follows the callbacks, so a callback would wait for itself.
+    if (beingStopped.getStore() !== this) await this.#resignation;
   }
 
   async #releaseWhenStopped() {
@@ -88,7 +94,7 @@ class Leadership {
     this.#stopping++;
     for (const callback of callbacks) {
       try {
-        await asOwner(this.#holding, callback);
+        await beingStopped.run(this, () => asOwner(this.#holding, callback));
       } catch (error) {
         this.#task.warn(`has a stop callback that failed: ${messageOf(error)}`);
       }

@@ -55,6 +55,18 @@ describe("a term", { concurrency: true }, () => {
     });
   }
 
+  it("does not let a stop callback that resigns wait for itself", async (t) => {
+    const { client, events } = await setUp(t);
+    const task = await client.singleton("a", (term) => {
+      term.onStop(() => sleep(50).then(() => events.push("stopped")));
+      term.onStop(() => term.release());
+    });
+    await eventually(() => events.includes("marked"));
+    await task.close();
+    assert.deepEqual(events, ["marked", "stopped", "resigned"]);
+    assert.doesNotMatch(client.warnings.join(), /has not stopped/);
+  });
+
   it("runs a late callback at once, and waits for it", async (t) => {
     const { client, events } = await setUp(t);
     const task = await client.singleton("a", (term) => {
