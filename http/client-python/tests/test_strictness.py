@@ -184,3 +184,17 @@ def test_an_endless_timeout_is_endless(node, client):
     node.script(problem(503, "no-quorum"))
     threading.Timer(3.5, setattr, [node, "respond", node.poll]).start()
     assert asyncio.run(main()).value["db.pool"] == 20
+
+
+def test_a_lock_serves_only_one_with_block(node, client):
+    node.respond = LockService()
+    lock = client.lock("printer")
+    with lock:
+        with pytest.raises(parley.ParleyError, match="each with block"), lock:
+            pass
+        assert lock.held
+    released = client.lock("printer")
+    released.release()
+    for used in (lock, released):
+        with pytest.raises(parley.ParleyError, match="each with block"), used:
+            pass

@@ -53,7 +53,7 @@ class Lock:
         self._lease: str | None = None
         self._safe_until = 0.0
         self._ended = threading.Event()
-        self._inherited = False
+        self._inherited = self._is_used = False
         try:
             self._acquire(time.monotonic() + wait, cancelled)
         except BaseException:
@@ -82,12 +82,17 @@ class Lock:
     def release(self) -> None:
         """If no node can be reached, the lock is released when its TTL ends."""
         _fork.notice()
+        self._is_used = True
         self._lease, lease = None, self._lease
         self._ended.set()
         if lease is not None:
             revoke_lease(self._cluster, lease)
 
     def __enter__(self) -> "Lock":
+        # Somebody who knows threading.Lock may expect each block to acquire the lock again.
+        if self._is_used:
+            raise ParleyError(f"{self.name} is already in use or released; ask the client for it in each with block")
+        self._is_used = True
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -137,7 +142,7 @@ class Lock:
 
     def _timed_out(self, refusal: ParleyError) -> LockTimeoutError:
         how = f" as {in_words(refusal.held_as)}" if refusal.held_as else ""
-        error = LockTimeoutError(f"the {self._claim.kind} {self.name} is held by another client{how}")
+        error = LockTimeoutError(f"the {self._claim.kind} {self.name} is already held{how}")
         error.status, error.type, error.held_as = refusal.status, refusal.type, refusal.held_as
         return error
 
