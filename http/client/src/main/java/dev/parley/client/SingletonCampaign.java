@@ -20,6 +20,8 @@ final class SingletonCampaign implements BackgroundLoop.Activity {
     /** The term that this instance has won and has not resigned yet. */
     private volatile Optional<HeldLock> won = Optional.empty();
 
+    private Optional<HeldLock> served = Optional.empty();
+
     SingletonCampaign(Nodes nodes, String name, Work work) {
         this.nodes = nodes;
         this.candidacy = LockRequest.election(name, nodes.settings().name());
@@ -34,6 +36,10 @@ final class SingletonCampaign implements BackgroundLoop.Activity {
 
     @Override
     public void step(BackgroundLoop loop) throws Exception {
+        // The work of the last term may go on for as long as one of its stop callbacks hangs.
+        if (served.isPresent()) {
+            served.get().stops().awaitEnd();
+        }
         Optional<HeldLock> term =
                 won.filter(HeldLock::isHeld).or(() -> candidacy.campaign(nodes, InstanceSession.FOREVER));
         won = term;
@@ -44,6 +50,7 @@ final class SingletonCampaign implements BackgroundLoop.Activity {
     }
 
     private void serve(HeldLock term, BackgroundLoop loop) throws Exception {
+        served = Optional.of(term);
         try {
             new TermRunner(term).run(() -> {
                 try {

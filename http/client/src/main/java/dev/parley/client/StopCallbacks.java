@@ -85,6 +85,14 @@ final class StopCallbacks {
         }
     }
 
+    /** Waits for callbacks that have begun, even for those that {@link #finish} has abandoned. */
+    void awaitEnd() throws InterruptedException {
+        Thread runner = thread;
+        if (runner != null) {
+            runner.join();
+        }
+    }
+
     boolean hasBegun() {
         return begun.isDone();
     }

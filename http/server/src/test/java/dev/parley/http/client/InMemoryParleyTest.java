@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -113,16 +114,22 @@ class InMemoryParleyTest extends ClientCallsContract {
     }
 
     @Test
-    void aStopCallbackThatHangsKeepsTheTermForOneTtl() throws Exception {
-        var testEnded = new Semaphore(0);
+    void aStopCallbackThatHangsKeepsTheTermForOneTtlAndItsInstanceFromCampaigning() throws Exception {
+        var unblocked = new Semaphore(0);
+        var starts = new Semaphore(0);
         client().singleton("indexer", term -> {
-            term.onStop(testEnded::acquireUninterruptibly);
+            term.onStop(unblocked::acquireUninterruptibly);
+            starts.release();
             throw new IllegalStateException("the index is locked");
         });
-        client().singleton("indexer", this::serve);
+        starts.acquire();
+        Registration successor = client().singleton("indexer", this::serve);
 
         next(terms);
-        testEnded.release(100);
+        successor.close();
+        assertFalse(starts.tryAcquire(3, TimeUnit.SECONDS));
+        unblocked.release(100);
+        assertTrue(starts.tryAcquire(1, TimeUnit.MINUTES));
     }
 
     @Test
