@@ -216,8 +216,8 @@ export type KeyChange =
   ({ readonly type: "put" } & Entry) | { readonly type: "delete"; readonly key: string; readonly revision: bigint };
 
 export interface FenceOptions extends Abortable {
-  /** Writes only if this lock or term is still held when the cluster applies the write. Must not be undefined. */
-  lock?: Lock;
+  /** Writes only if these locks or terms are all held when the cluster applies the write. Must not be undefined. */
+  lock?: Lock | readonly Lock[];
 }
 
 export interface WriteOptions extends FenceOptions {
@@ -226,7 +226,7 @@ export interface WriteOptions extends FenceOptions {
 }
 
 export interface PutOptions extends WriteOptions {
-  /** The key is deleted after this time, which is at least 1 s. */
+  /** The key is deleted after this time, from 1 s to 24 h. */
   ttl?: number;
 }
 

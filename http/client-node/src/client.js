@@ -12,7 +12,7 @@ const { fakeBinding } = require("./fake-binding.js");
 const { recurringJob } = require("./job.js");
 const { Keys } = require("./keys.js");
 const { acquire } = require("./lock.js");
-const { resolveSettings } = require("./settings.js");
+const { checkFunction, resolveSettings } = require("./settings.js");
 const { anyOf } = require("./signals.js");
 const { singleton } = require("./singleton.js");
 const { Task } = require("./task.js");
@@ -76,6 +76,7 @@ class Client {
    * @param {api.WaitOptions} [options]
    */
   async #hold(claim, run, options = {}) {
+    if (run) checkFunction("the work", run);
     const acquisition = acquire(this.#cluster, claim, options, anyOf(this.#closing.signal, options.signal));
     this.#track(acquisition.then((lock) => this.#releaseAtClose(lock)));
     const lock = await acquisition;

@@ -10,6 +10,7 @@ const { checkPrefix, checkRevision, contentTypeOf, decodeEntry, entry, locate, w
 const WATCH_QUIET = 4000;
 const POLL_SPACING = 500;
 const CONFLICT_PAUSE_MAX = 250;
+const TTL_MAX = 86_400_000;
 
 /**
  * @import * as api from "../index.js"
@@ -46,7 +47,7 @@ class Keys {
   async put(key, value, options = {}) {
     checkCall("keys.put(key, value, options)", arguments, ["ifRevision", "lock", "ttl", "signal"]);
     const { ttl } = options;
-    const query = ttl === undefined ? "" : `?ttl=${checkDuration("ttl", ttl, 1000, Number.MAX_SAFE_INTEGER)}ms`;
+    const query = ttl === undefined ? "" : `?ttl=${checkDuration("ttl", ttl, 1000, TTL_MAX)}ms`;
     return (await this.#store(key, value, query, options)).revision;
   }
 

@@ -1,6 +1,7 @@
 "use strict";
 const fs = process.getBuiltinModule("node:fs/promises");
 const os = process.getBuiltinModule("node:os");
+const { isGeneratorFunction } = process.getBuiltinModule("node:util").types;
 const { ParleyError } = require("./errors.js");
 
 const NAME = /^[A-Za-z0-9][\w.-]{0,127}$/;
@@ -66,6 +67,7 @@ function checkName(what, name) {
 /** @type {(what: string, value: unknown) => void} */
 function checkFunction(what, value) {
   if (typeof value !== "function") throw new TypeError(`${what} must be a function`);
+  if (isGeneratorFunction(value)) throw new TypeError(`${what} must not be a generator, whose body would never run`);
 }
 
 /** @type {(what: string, duration: number, min: number, max: number) => number} */

@@ -11,7 +11,7 @@ const TEXT = "text/plain; charset=utf-8";
 function writeHeaders({ ifRevision, lock }) {
   /** @type {Record<string, string>} */
   const headers = { "Idempotency-Key": randomUUID() };
-  if (lock !== undefined) headers["Parley-Fence"] = fenceOf(lock);
+  if (lock !== undefined) headers["Parley-Fence"] = fencesOf(lock);
   if (ifRevision !== undefined) {
     const revision = checkRevision("ifRevision", ifRevision);
     Object.assign(headers, revision === 0n ? { "If-None-Match": "*" } : { "If-Match": `"${revision}"` });
@@ -19,11 +19,18 @@ function writeHeaders({ ifRevision, lock }) {
   return headers;
 }
 
+/** @param {api.Lock | readonly api.Lock[]} lock */
+function fencesOf(lock) {
+  const locks = Array.isArray(lock) ? Array.from(lock, (one) => one ?? {}) : [lock];
+  if (locks.length === 0) throw new TypeError("the array of locks is empty; omit the option to write without a fence");
+  return locks.map(fenceOf).join(", ");
+}
+
 /** @param {api.Lock & {fence?: string}} lock */
 function fenceOf({ fence, name, token }) {
   if (fence) return String(fence);
   if (name && token) return `${encodeName(name)}:${token}`;
-  throw new TypeError("the option lock must be a lock, a semaphore's permits or a term");
+  throw new TypeError("the option lock must be a lock, a semaphore's permits, a term, or an array of them");
 }
 
 /** @type {(key: string, route?: string) => {path: string, headers: Record<string, string>}} */

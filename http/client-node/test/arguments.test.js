@@ -136,7 +136,13 @@ it("a refusal names what was probably meant, and nothing is sent", async (t) => 
     [() => keys.put("a", "1", lock), /write \{ lock \}/],
     [() => keys.put("a", "1", { lock: Promise.resolve(lock) }), /must be a lock/],
     [() => keys.put("a", "1", { lock: false }), /must be a lock/],
+    [() => keys.put("a", "1", { lock: [] }), /array of locks is empty/],
+    [() => keys.put("a", "1", { lock: [lock, undefined] }), /must be a lock/],
     [() => keys.put("a", "1", { ttl: 60 }), /milliseconds/],
+    [() => keys.put("a", "1", { ttl: 86_400_001 }), /1000 to 86400000 milliseconds/],
+    [() => client.lock("a", function* () {}), /must not be a generator/],
+    [() => client.singleton("a", async function* () {}), /must not be a generator/],
+    [() => client.oncePer("a", 1000, function* () {}), /must not be a generator/],
     [() => keys.watch("a", { revision: 1 }), /did you mean from\?/],
     [() => keys.get("a", AbortSignal.abort()), /but got AbortSignal/],
     [() => Promise.all(["a"].map(keys.get)), /map and forEach .* arrow function/],
@@ -180,6 +186,14 @@ it("a refusal names what was probably meant, and nothing is sent", async (t) => 
     }
   }
   assert.deepEqual(node.requests, []);
+});
+
+it("a write carries the fences of several locks", async (t) => {
+  const node = await fakeNode(t, grantAll);
+  const client = clientOf(t, [node]);
+  await client.keys.put("a", "1", { lock: [await client.lock("orders/7"), await client.semaphore("b", 2)] });
+  const put = node.requests.find(({ method }) => method === "PUT");
+  assert.equal(put.headers["parley-fence"], "orders%2F7:7, semaphore/b:7");
 });
 
 it("harmless arguments are accepted", async (t) => {
