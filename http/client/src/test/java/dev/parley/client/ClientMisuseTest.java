@@ -74,6 +74,7 @@ class ClientMisuseTest {
                     .map(call -> () -> assertThrows(NullPointerException.class, call)));
             assertThrows(IllegalArgumentException.class, () -> config.ifUnchanged(List.of(), 1)
                     .delete("k"));
+            assertThrows(IllegalArgumentException.class, () -> parley.keys().put("k\ud800", "v"));
             assertEquals(List.of(), node.requests());
         }
     }

@@ -98,6 +98,10 @@ public record ClientRequest(String method, String target, Map<String, String> he
 
     /** Escapes everything that could mean something else in a path or a query. */
     public static String encode(String text) {
+        // The encoder would write a question mark instead, and so name another key or lock.
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            throw new IllegalArgumentException("the text contains half of a surrogate pair, which UTF-8 cannot encode");
+        }
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A");
