@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -160,9 +161,16 @@ final class PathSource implements BindingSource {
         return !path.endsWith("/") && hasEntries(otherShape(), viewer, timeout);
     }
 
+    /** A service's own user may read only its layers, and not the service's whole folder. */
     private boolean isServiceAlive(String viewer, Duration timeout) {
         String service = path.substring(0, path.indexOf('/') + 1);
-        return path.endsWith("/") && !service.equals(path) && hasEntries(service, viewer, timeout);
+        if (!path.endsWith("/") || service.equals(path)) {
+            return false;
+        }
+        String layer = path.substring(0, path.indexOf('/', service.length()) + 1);
+        return Stream.of(layer, service + "_base/", service)
+                .distinct()
+                .anyMatch(folder -> !folder.equals(path) && hasEntries(folder, viewer, timeout));
     }
 
     /** Returns false if the client may not look. */
