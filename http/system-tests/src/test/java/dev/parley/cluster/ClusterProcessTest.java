@@ -114,7 +114,7 @@ final class ClusterProcessTest {
             handles(cluster).forEach(ProcessHandle::destroyForcibly);
             assertEquals(ExitCode.FAILED, cluster.awaitExit(ParleyProcess.PATIENCE));
             assertTrue(
-                    cluster.err().contains("parley: all nodes have exited"),
+                    cluster.err().stream().anyMatch(line -> line.startsWith("parley: all nodes have exited")),
                     cluster.err().toString());
         }
         assertTrue(acknowledged.size() > 250, "only " + acknowledged.size() + " writes were acknowledged");

@@ -65,7 +65,7 @@ final class LaunchedProgramTest {
     @ValueSource(strings = {"run", "lock"})
     void theProgramHasTheCallersVariablesLimitsAndDescriptors(String command) throws Exception {
         Files.writeString(directory.resolve("inspect"), """
-            tr '\\0' '\\n' </proc/$$/environ | grep -av '^_*PARLEY_[CFLR]' | cat -v | sort
+            tr '\\0' '\\n' </proc/$$/environ | grep -av '^_*PARLEY_[CFHLR]' | cat -v | sort
             ulimit -Sn
             ls /proc/$$/fd
             [ ! -e /dev/fd/7 ] || cat <&7
