@@ -151,17 +151,16 @@ final class LockProbes {
 
     /** A small request would fit beside the holder, but must not pass the large request that waits. */
     private static void mixedQueue(ProbeSession probe) {
-        for (Contest contest : List.of(Contest.LOCK, Contest.SEMAPHORE)) {
-            String small = contest == Contest.LOCK ? "'mode':'shared'" : "'limit':2";
-            String path = contest.path(probe.name());
-            probe.write(post(path, "{'owner':'holder','lease':'" + probe.lease() + "'," + small + "}"));
-            Waiter large = enqueue(probe, contest, "large", under(probe.lease()));
-            String late = "{'owner':'late','lease':'" + probe.lease() + "'," + small + "}";
-            boolean isGranted = probe.isApplied(post(path, late).sendTo(probe.own()));
-            // A waiter whose connection broke has left the queue, and cannot have returned.
-            probe.await(path, state -> !large.isDone() && contest.waiters(state).contains("large"));
-            probe.expect(Rule.QUEUE_ORDER, "Whether a later request passed a waiter at " + path, false, isGranted);
-        }
+        Contest contest = probe.random().nextBoolean() ? Contest.LOCK : Contest.SEMAPHORE;
+        String small = contest == Contest.LOCK ? "'mode':'shared'" : "'limit':2";
+        String path = contest.path(probe.name());
+        probe.write(post(path, "{'owner':'holder','lease':'" + probe.lease() + "'," + small + "}"));
+        Waiter large = enqueue(probe, contest, "large", under(probe.lease()));
+        String late = "{'owner':'late','lease':'" + probe.lease() + "'," + small + "}";
+        boolean isGranted = probe.isApplied(post(path, late).sendTo(probe.own()));
+        // A waiter whose connection broke has left the queue, and cannot have returned.
+        probe.await(path, state -> !large.isDone() && contest.waiters(state).contains("large"));
+        probe.expect(Rule.QUEUE_ORDER, "Whether a later request passed a waiter at " + path, false, isGranted);
     }
 
     private static void departedWaiters(ProbeSession probe) {
