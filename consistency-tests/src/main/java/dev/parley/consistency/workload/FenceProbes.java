@@ -41,12 +41,14 @@ final class FenceProbes {
         String valid =
                 Contest.LOCK.fence(probe.name() + "-held", Contest.LOCK.acquire(probe, probe.name() + "-held", lease));
         for (Contest contest : Contest.values()) {
-            long token = contest.acquire(probe, probe.name(), lease);
-            probe.write(contest.release(probe.name(), token));
+            // A successor keeps its name, so each kind needs another one.
+            String name = probe.name() + "-" + contest.ordinal();
+            long token = contest.acquire(probe, name, lease);
+            probe.write(contest.release(name, token));
             if (probe.random().nextBoolean()) {
-                contest.acquire(probe, probe.name(), lease);
+                contest.acquire(probe, name, lease);
             }
-            String former = contest.fence(probe.name(), token);
+            String former = contest.fence(name, token);
             for (ProbeRequest write : writes) {
                 String fences = List.of(former, valid + "," + former, former + "," + valid)
                         .get(probe.random().nextInt(3));
