@@ -15,7 +15,7 @@ public sealed interface LockCommand extends Command.ClientCommand {
         return List.of();
     }
 
-    /** Older nodes take an entry for damaged if its lock has a name that a process could not have. */
+    /** Older nodes treat an entry as corrupt if its lock has a name such as {@code orders/7}. */
     private static int levelOf(String name) {
         return Bounds.isName(name) ? EntryCodec.LOWEST_LEVEL : EntryCodec.LEVEL_OF_ONE_HOLDER;
     }

@@ -34,7 +34,7 @@ public final class Asks {
         return of(TURN, exempt);
     }
 
-    /** For the request that takes over the place of this one. */
+    /** Returns the number for a repeated request, which keeps the original position in the queue. */
     public static long successor(long ask, boolean exempt) {
         return of(turn(ask), exempt) | ((ask + TURN + 1) & TAKEOVERS);
     }
